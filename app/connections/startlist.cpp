@@ -319,7 +319,7 @@ void StartList::discardWork(const QString &id)
 {
     const QString isOpen = tr("This work is open in a tab or in another window. Discard it there.");
     if (const SessionView *const view = m_checks.tabOf(id);
-        view && view->summary().level != SessionSummary::Level::Failed)
+        view && view->summary().level != SessionSummary::Level::Error)
         return m_page->showProblem(isOpen);
     withWorkKeys(
         m_workKeys, this,

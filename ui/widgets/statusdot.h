@@ -14,12 +14,13 @@ class StatusDot final : public QWidget
     Q_DISABLE_COPY_MOVE(StatusDot)
 
 public:
+    /// In rising order of urgency.
     enum class State {
+        Live,    ///< filled circle: the data on screen is up to date
         Idle,    ///< ring: nothing is happening
         Working, ///< half-filled circle: connecting or loading
-        Live,    ///< filled circle
-        Stale,   ///< triangle: the data on screen may be old
-        Error,   ///< cross
+        Stale,   ///< triangle: the data on screen may be old, or the cluster has a problem
+        Error,   ///< cross: does not work at all, or not at present
     };
 
     explicit StatusDot(QWidget *parent = nullptr);

@@ -94,7 +94,7 @@ void describeSnapshot(SpaceWords &words, const SnapshotInfo &snapshot)
 {
     const QString number = formatNumber(snapshot.facts().position.value);
     const bool isDamaged = snapshot.checksum() == SnapshotInfo::Checksum::Differs;
-    words.level = isDamaged ? Level::Warning : Level::Idle;
+    words.level = isDamaged ? Level::Stale : Level::Idle;
     words.state = isDamaged ? SessionWords::tr("damaged snapshot at revision %1").arg(number)
                             : SessionWords::tr("snapshot at revision %1").arg(number);
     words.detail = SessionWords::tr("This tab shows the file %1. It is not connected to a cluster.")
@@ -126,12 +126,12 @@ void describeLive(SpaceWords &words, Link &link)
     words.state = state;
     words.ages = pulse.silence() > StorePulse::longestSilence;
     if (const qint64 silence = link.silence(); silence > StorePulse::longestSilence) {
-        words.level = Level::Warning;
+        words.level = Level::Stale;
         words.state = silentText(words.api, position, silence);
         words.detail =
             pulse.error() ? errorText(*pulse.error()) : SessionWords::tr("The server is not responding.");
     } else if (!feed.isCurrent()) {
-        words.level = feed.lag().isBehind() || feed.lag().isWatchLagUnknown() ? Level::Warning : Level::Busy;
+        words.level = feed.lag().isBehind() || feed.lag().isWatchLagUnknown() ? Level::Stale : Level::Working;
         words.state = (words.api == Api::V2 ? SessionWords::tr("index %1, %2", "an index, the lag")
                                             : SessionWords::tr("revision %1, %2", "a revision, the lag"))
                           .arg(formatNumber(position.value), lagText(feed));
@@ -143,7 +143,7 @@ void describeLive(SpaceWords &words, Link &link)
         words.detail = SessionWords::tr(
             "The leader is unknown because this user may not read the member status (Maintenance.Status).");
     } else if (pulse.status() && pulse.status()->leaderId == 0 && link.keys().store().features().raft) {
-        words.level = Level::Warning;
+        words.level = Level::Stale;
         words.state = SessionWords::tr("%1, no leader", "live at a revision").arg(state);
         words.detail = SessionWords::tr("The cluster has no leader. You can read keys but not change them.");
     }
@@ -159,14 +159,14 @@ void describeState(SpaceWords &words, Link &link)
         words.state = stoppedText(words.api, feed.position());
         break;
     case LiveFeed::State::Loading:
-        words.level = Level::Busy;
+        words.level = Level::Working;
         words.state = feed.totalKeys() > 0
                           ? SessionWords::tr("loading %1", "n of total").arg(loadedOfTotal(feed))
                           : SessionWords::tr("loading");
         words.detail = because();
         break;
     case LiveFeed::State::CatchingUp:
-        words.level = Level::Busy;
+        words.level = Level::Working;
         words.state =
             SessionWords::tr("as of revision %1, catching up").arg(formatNumber(feed.position().value));
         break;
@@ -174,13 +174,13 @@ void describeState(SpaceWords &words, Link &link)
         describeLive(words, link);
         break;
     case LiveFeed::State::Reconnecting:
-        words.level = Level::Warning;
+        words.level = Level::Stale;
         words.state = withAge(SessionWords::tr("reconnecting"), feed.staleFor());
         words.detail = because();
         words.ages = true;
         break;
     case LiveFeed::State::Comparing:
-        words.level = Level::Busy;
+        words.level = Level::Working;
         if (feed.isFromCache()) {
             words.state =
                 SessionWords::tr("as of revision %1, comparing").arg(formatNumber(feed.position().value));
@@ -194,7 +194,7 @@ void describeState(SpaceWords &words, Link &link)
         words.ages = true;
         break;
     case LiveFeed::State::Failed:
-        words.level = Level::Failed;
+        words.level = Level::Error;
         words.state = withAge(SessionWords::tr("failed"), feed.staleFor());
         words.detail = because();
         words.ages = true;
@@ -208,7 +208,7 @@ SpaceWords describe(Link &link)
     words.api = link.api();
     const LiveFeed &feed = link.keys().feed();
     if (feed.isOverloaded()) {
-        words.level = Level::Warning;
+        words.level = Level::Stale;
         words.state =
             SessionWords::tr("polling at revision %1, %2 old", "a revision, a duration")
                 .arg(formatNumber(feed.position().value),
@@ -216,7 +216,7 @@ SpaceWords describe(Link &link)
         words.detail = lagReason(feed);
         words.ages = true;
     } else if (feed.isPolling()) {
-        words.level = Level::Warning;
+        words.level = Level::Stale;
         words.state = SessionWords::tr("reloading every few seconds", "the keys, instead of being live");
         words.detail = heldBackText();
     } else if (link.snapshot() &&
@@ -232,7 +232,7 @@ SpaceWords describe(Link &link)
         words.state = SessionWords::tr("%1 · %2", "a state, where the keys come from")
                           .arg(waitsForLeader ? SessionWords::tr("no leader") : words.state, source);
         if (words.level == Level::Live)
-            words.level = Level::Warning;
+            words.level = Level::Stale;
     }
     const qint64 keys = feed.loadedKeys();
     const qint64 total = feed.totalKeys();
@@ -248,24 +248,6 @@ SpaceWords describe(Link &link)
     return words;
 }
 
-/// How much a person should know of it: the higher the rather.
-int urgency(Level level)
-{
-    switch (level) {
-    case Level::Live:
-        return 0;
-    case Level::Idle:
-        return 1;
-    case Level::Busy:
-        return 2;
-    case Level::Warning:
-        return 3;
-    case Level::Failed:
-        return 4;
-    }
-    return 0;
-}
-
 QString ofApi(Api api, const QString &text)
 {
     return SessionWords::tr("%1: %2", "name of an API (v2, v3), what is said of its keys")
@@ -278,7 +260,7 @@ void describeBoth(SessionSummary &summary, const SpaceWords &one, const SpaceWor
     const auto join = [](const QString &left, const QString &right) {
         return SessionWords::tr("%1 · %2", "the same of both APIs").arg(left, right);
     };
-    const SpaceWords &worse = urgency(other.level) > urgency(one.level) ? other : one;
+    const SpaceWords &worse = other.level > one.level ? other : one;
     summary.level = worse.level;
     summary.state = one.state == other.state ? one.state
                     : one.level == other.level
@@ -404,11 +386,11 @@ SessionSummary SessionSummary::of(const Session &session)
         summary.state = SessionWords::tr("disconnected");
         break;
     case Session::State::Connecting:
-        summary.level = Level::Busy;
+        summary.level = Level::Working;
         summary.state = SessionWords::tr("connecting");
         break;
     case Session::State::Retrying:
-        summary.level = Level::Failed;
+        summary.level = Level::Error;
         summary.state = tunnelFailure(session) && !tunnelFailure(session)->mayPass()
                             ? SessionWords::tr("not connected")
                             : SessionWords::tr("not connected, retrying");
@@ -416,10 +398,10 @@ SessionSummary SessionSummary::of(const Session &session)
     case Session::State::Open:
         describeSpaces(summary, session);
         if (session.tunnel() && session.tunnel()->hasGivenUp()) {
-            summary.level = Level::Failed;
+            summary.level = Level::Error;
             summary.state = SessionWords::tr("not connected");
         } else if (isSignedOut(session)) {
-            summary.level = Level::Failed;
+            summary.level = Level::Error;
             summary.state = SessionWords::tr("signed out");
             summary.detail = SessionWords::tr("The cluster no longer accepts the login. Sign in again.");
             summary.user.clear();

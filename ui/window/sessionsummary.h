@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/text/alert.h"
+#include "ui/widgets/statusdot.h"
 
 #include <QString>
 
@@ -13,13 +14,7 @@ class Session;
 /// `detail` describes both.
 struct SessionSummary
 {
-    enum class Level {
-        Idle,    ///< nothing is happening, because the user wants it so
-        Busy,    ///< becoming live
-        Live,    ///< the data on screen is up to date
-        Warning, ///< the data on screen may be old, or the cluster has a problem
-        Failed,  ///< does not work at all, or not at present
-    };
+    using Level = StatusDot::State;
 
     Level level = Level::Idle;
     QString state;     ///< "live at revision 48,213", "v2: reconnecting"

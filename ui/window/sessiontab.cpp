@@ -4,7 +4,6 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
 #include "ui/window/alertbutton.h"
-#include "ui/window/statusline.h"
 #include "ui/workspace/environmentbadge.h"
 #include "ui/workspace/environmentlook.h"
 
@@ -59,10 +58,10 @@ void TabMark::paintEvent(QPaintEvent *)
     QPainter painter(this);
     const QRectF place(isRightToLeft() ? width() - markSide : 0, (height() - markSide) / 2.0, markSide,
                        markSide);
-    if (m_severity != Severity::Note && m_level != SessionSummary::Level::Failed)
+    if (m_severity != Severity::Note && m_level != SessionSummary::Level::Error)
         return paintAlertMark(painter, place, m_severity, palette());
     constexpr double inset = (markSide - dotSide) / 2.0;
-    StatusDot::paintShape(painter, place.adjusted(inset, inset, -inset, -inset), dotOf(m_level), palette());
+    StatusDot::paintShape(painter, place.adjusted(inset, inset, -inset, -inset), m_level, palette());
 }
 
 TabEnd::TabEnd(QWidget *parent)

@@ -45,23 +45,6 @@ void setText(QLabel *label, const QString &text, const QString &meaning)
 
 } // namespace
 
-StatusDot::State dotOf(SessionSummary::Level level)
-{
-    switch (level) {
-    case SessionSummary::Level::Idle:
-        return StatusDot::State::Idle;
-    case SessionSummary::Level::Busy:
-        return StatusDot::State::Working;
-    case SessionSummary::Level::Live:
-        return StatusDot::State::Live;
-    case SessionSummary::Level::Warning:
-        return StatusDot::State::Stale;
-    case SessionSummary::Level::Failed:
-        return StatusDot::State::Error;
-    }
-    return StatusDot::State::Idle;
-}
-
 StatusLine::StatusLine(QWidget *parent)
     : QWidget(parent)
     , m_alert(new AlertButton(AlertButton::Form::Summary, this))
@@ -161,7 +144,7 @@ void StatusLine::showSummary(const SessionSummary &summary)
         announce(*m_alert, summary.alert.summary);
     m_alert->setAlert(summary.alert);
     m_state->setShapeShown(!summary.alert || summary.level != SessionSummary::Level::Live);
-    m_state->setState(dotOf(summary.level), summary.state);
+    m_state->setState(summary.level, summary.state);
     m_state->setToolTip(plainToolTip(summary.detail.isEmpty() ? summary.state : summary.detail));
     setText(m_endpoint, summary.endpoint,
             summary.transport.isEmpty()
@@ -213,8 +196,8 @@ void StatusLine::addJob(const Job &job)
 /// The state changes with every revision. Only the beginning and the end of trouble are spoken.
 void StatusLine::announceTrouble(const SessionSummary &summary)
 {
-    using enum SessionSummary::Level;
-    const bool isTrouble = summary.level == Warning || summary.level == Failed;
+    using enum StatusDot::State;
+    const bool isTrouble = summary.level == Stale || summary.level == Error;
     if (isTrouble && !std::exchange(m_hasTrouble, true))
         announce(*m_state, tr("Session: %1", "its state").arg(summary.state));
     else if (summary.level == Live && std::exchange(m_hasTrouble, false))

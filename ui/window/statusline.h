@@ -20,9 +20,6 @@ class AlertButton;
 class Job;
 class JobList;
 
-/// Returns the shape for a level, for the status line and the tab.
-[[nodiscard]] StatusDot::State dotOf(SessionSummary::Level level);
-
 /// The status line of a session: the worst finding, its state, endpoint, number of loaded keys and response
 /// time, its running jobs, and short notes.
 class StatusLine final : public QWidget

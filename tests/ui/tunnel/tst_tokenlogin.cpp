@@ -175,7 +175,7 @@ void TestTokenLogin::anExpiredTokenSignsTheTabOut()
     const QWidget *const editor = w.window.focusWidget();
     w.view->setLogin({.user = {}, .password = {}, .token = tokenOf(etcd)});
     ETCDSCOPE_SOON(summary.state == u"signed out" && w.says("window.tabAlert", "Signed out"));
-    QCOMPARE(summary.level, SessionSummary::Level::Failed);
+    QCOMPARE(summary.level, SessionSummary::Level::Error);
     QCOMPARE(summary.user, QString());
     ETCDSCOPE_SOON(health().words == u"Signed out");
     QVERIFY(asked.isEmpty() && w.window.focusWidget() == editor);

@@ -222,7 +222,7 @@ void TestEndpointsWindow::watchesHeldBackAreSaid()
     QTRY_VERIFY2_WITH_TIMEOUT(view->summary().state.contains(QStringLiteral("reloading every few seconds")),
                               qPrintable(view->summary().state), 30'000);
     QVERIFY(view->summary().detail.contains(QStringLiteral("proxy_buffering off")));
-    QCOMPARE(int(view->summary().level), int(SessionSummary::Level::Warning));
+    QCOMPARE(int(view->summary().level), int(SessionSummary::Level::Stale));
 }
 
 void TestEndpointsWindow::memberThatRefusesSignInsIsNamed()
