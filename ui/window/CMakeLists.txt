@@ -7,8 +7,6 @@ etcdscope_room(
   alertbutton.h
   closing.cpp
   closing.h
-  closingclaims.cpp
-  closingclaims.h
   commandpalette.cpp
   commandpalette.h
   connectcard.cpp

@@ -2,7 +2,6 @@
 #include "ui/window/closing.h"
 
 #include "core/session/session.h"
-#include "ui/window/closingclaims.h"
 #include "ui/window/joblabel.h"
 #include "ui/window/sessiontab.h"
 #include "ui/window/sessionview.h"
@@ -11,6 +10,7 @@
 
 #include <QCoreApplication>
 #include <QPointer>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -100,6 +100,41 @@ public:
                                       : tr("&Keep Open");
     }
 };
+
+/// Calls `proceed` once, from the event loop: when all claims of the workspaces are released, or after a
+/// second. If there are no claims, calls it at once. Does not call it if `context` is destroyed first.
+void releaseClaims(const QList<QPointer<Workspace>> &workspaces, QObject *context,
+                   const std::function<void()> &proceed)
+{
+    constexpr int patience = 1'000; // milliseconds
+    QList<QPointer<Workspace>> holding;
+    for (const QPointer<Workspace> &workspace : workspaces) {
+        if (workspace && workspace->claimCount() > 0)
+            holding.append(workspace);
+    }
+    if (holding.isEmpty()) {
+        proceed();
+        return;
+    }
+    auto *const over = new QTimer(context);
+    over->setSingleShot(true);
+    QObject::connect(over, &QTimer::timeout, context, [over, proceed] {
+        over->deleteLater();
+        proceed();
+    });
+    const auto check = [over, holding] {
+        if (std::ranges::none_of(holding, [](const auto &one) { return one && one->claimCount() > 0; }))
+            over->start(0);
+    };
+    over->start(patience);
+    for (const QPointer<Workspace> &one : holding) {
+        if (!one)
+            continue;
+        QObject::connect(one, &Workspace::claimsChanged, over, check);
+        QObject::connect(one, &QObject::destroyed, over, check);
+        one->releaseClaims();
+    }
+}
 
 } // namespace
 
