@@ -2,6 +2,7 @@
 #include "app/tabs/linkopener.h"
 
 #include "app/connections/profileservices.h"
+#include "app/tabs/tabopener.h"
 #include "core/net/etcdlink.h"
 #include "core/session/clusterlink.h"
 #include "core/session/profilesettings.h"
@@ -42,10 +43,10 @@ void showLinkedItem(SessionView &view, const EtcdLink &link)
 
 } // namespace
 
-LinkOpener::LinkOpener(MainWindow &window, const ProfileServices &profiles, Tabs tabs)
+LinkOpener::LinkOpener(MainWindow &window, const ProfileServices &profiles, TabOpener &tabs)
     : m_window(window)
     , m_profiles(profiles)
-    , m_tabs(std::move(tabs))
+    , m_tabs(tabs)
 {
 }
 
@@ -82,7 +83,7 @@ void LinkOpener::confirmAndOpen(const QString &text)
 /// Opens a saved connection at the link's key or folder. The link's addresses and prefix limit are not used.
 void LinkOpener::openSaved(const QUuid &id, const EtcdLink &link) const
 {
-    m_tabs.showSaved(id, [link](SessionView &view) { showLinkedItem(view, link); });
+    m_tabs.showConnectionThen(id, [link](SessionView &view) { showLinkedItem(view, link); });
 }
 
 void LinkOpener::openReadOnly(const EtcdLink &link) const
@@ -96,7 +97,7 @@ void LinkOpener::openReadOnly(const EtcdLink &link) const
         settings.prefixes = {link.prefix};
     settings.readOnly = true;
     settings.isFromOthers = true;
-    SessionView *const view = m_tabs.openByAddress(std::move(settings));
+    SessionView *const view = m_tabs.openAddress(std::move(settings));
     if (link.key)
         view->restoreWorkspaces({{QStringLiteral("keys"), KeysWorkspace::stateAt(*link.key)}});
 }

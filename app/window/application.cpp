@@ -131,10 +131,7 @@ void Application::buildOpeners(UserDefinitions &definitions)
     connect(m_tabs.get(), &TabConnections::replacementReady, m_opener, &TabOpener::replaceSession);
     connect(m_window.get(), &MainWindow::openRequested, m_opener, &TabOpener::openEndpoints);
     m_playground = std::make_unique<PlaygroundOpener>(*m_window, *m_opener, *m_task);
-    m_links = std::make_unique<LinkOpener>(
-        *m_window, *m_profiles,
-        LinkOpener::Tabs{.showSaved = std::bind_front(&TabOpener::showConnectionThen, m_opener),
-                         .openByAddress = std::bind_front(&TabOpener::openAddress, m_opener)});
+    m_links = std::make_unique<LinkOpener>(*m_window, *m_profiles, *m_opener);
 }
 
 void Application::buildFiles()
