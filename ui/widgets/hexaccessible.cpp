@@ -113,10 +113,8 @@ private:
     }
 };
 
-QAccessibleInterface *createHexAccessible(const QString &className, QObject *object)
+QAccessibleInterface *createHexAccessible(const QString & /*className*/, QObject *object)
 {
-    if (className != QLatin1String("etcdscope::HexView"))
-        return nullptr;
     auto *const view = qobject_cast<HexView *>(object);
     return view ? new HexAccessible(view) : nullptr;
 }
@@ -125,11 +123,7 @@ QAccessibleInterface *createHexAccessible(const QString &className, QObject *obj
 
 void installHexAccessibility()
 {
-    static const bool installed = [] {
-        QAccessible::installFactory(createHexAccessible);
-        return true;
-    }();
-    Q_UNUSED(installed)
+    QAccessible::installFactory(createHexAccessible); // Qt ignores a factory that it has already
 }
 
 } // namespace etcdscope

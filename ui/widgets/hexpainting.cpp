@@ -20,7 +20,6 @@ void HexView::relayout()
     const int visibleRows = std::max(1, viewport()->height() / m_layout.rowHeight());
     verticalScrollBar()->setRange(0, int(std::max<qsizetype>(0, m_layout.rows() - visibleRows)));
     verticalScrollBar()->setPageStep(visibleRows);
-    verticalScrollBar()->setSingleStep(1);
     horizontalScrollBar()->setRange(0, std::max(0, m_layout.width() - viewport()->width()));
     horizontalScrollBar()->setPageStep(viewport()->width());
     horizontalScrollBar()->setSingleStep(m_layout.character());

@@ -58,13 +58,6 @@ void EnvironmentStripe::paintEvent(QPaintEvent *)
     QPainter(this).fillRect(rect(), environmentMark(m_environment, palette()));
 }
 
-void EnvironmentBadge::changeEvent(QEvent *event)
-{
-    if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
-        updateGeometry();
-    QWidget::changeEvent(event);
-}
-
 void EnvironmentBadge::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
