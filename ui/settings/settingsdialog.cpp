@@ -82,12 +82,8 @@ SettingsDialog::SettingsDialog(const ProgramSettings &saved, const ProgramSettin
     addLooks(*form, saved);
     addConnections(*form, saved);
     addDisk(*form, saved);
-    auto *const scroll = new QScrollArea(this);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidgetResizable(true);
     page->setMinimumHeight(1); // the form would ask for the height that it has at its least width
-    scroll->setWidget(page);
+    QScrollArea *const scroll = inScrollArea(page, this);
 
     auto *const buttons = new QDialogButtonBox(this);
     m_save = buttons->addButton(tr("Save"), QDialogButtonBox::AcceptRole);

@@ -29,7 +29,6 @@
 #include <QAction>
 #include <QDateTime>
 #include <QDir>
-#include <QFileDialog>
 #include <QHideEvent>
 #include <QJsonArray>
 #include <QJsonObject>
@@ -239,19 +238,14 @@ void WatchWorkspace::askForWatch()
 
 void WatchWorkspace::askForFile(bool records)
 {
-    auto *const dialog =
-        new QFileDialog(this, records ? tr("Record Events and Values") : tr("Open Recording"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(records ? QFileDialog::AcceptSave : QFileDialog::AcceptOpen);
-    dialog->setFileMode(records ? QFileDialog::AnyFile : QFileDialog::ExistingFile);
+    const QString name =
+        QDateTime::currentDateTime().toString(QStringLiteral("'events-'yyyyMMdd-HHmmss'.jsonl'"));
     if (records)
-        proposeFileName(*dialog, QDateTime::currentDateTime().toString(
-                                     QStringLiteral("'events-'yyyyMMdd-HHmmss'.jsonl'")));
-    if (records)
-        onSavePathChosen(m_openTabs, *dialog, this, [this](const QString &path) { record(path); });
+        etcdscope::askForFile(m_openTabs, this, tr("Record Events and Values"), name,
+                              [this](const QString &path) { record(path); });
     else
-        connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) { replay(path, 0); });
-    dialog->open();
+        askForValueFile(m_openTabs, this, tr("Open Recording"), {},
+                        [this](const QString &path) { replay(path, 0); });
 }
 
 Watcher &WatchWorkspace::watch(Link &link, Watcher::Options options)

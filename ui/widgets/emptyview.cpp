@@ -29,10 +29,7 @@ EmptyView::EmptyView(QWidget *parent)
     }
     m_button->setAutoDefault(false);
     m_button->hide();
-    QFont large = m_title->font();
-    large.setPointSizeF(large.pointSizeF() * 10 / 9);
-    large.setBold(true);
-    m_title->setFont(large);
+    makeBold(m_title);
     connect(m_button, &QPushButton::clicked, this, &EmptyView::activated);
 
     // A column of text wider than this is hard to read.

@@ -55,10 +55,10 @@ int FrameRow::heightOf(Kind kind, const QFontMetrics &font)
     return fieldHeight(font) + 18;
 }
 
-QWidget *newLine(QWidget *parent)
+QWidget *newLine(QWidget *parent, Qt::Orientation orientation)
 {
     auto *const line = new QWidget(parent);
-    line->setFixedHeight(1);
+    orientation == Qt::Horizontal ? line->setFixedHeight(1) : line->setFixedWidth(1);
     line->setAutoFillBackground(true);
     line->setBackgroundRole(QPalette::Midlight);
     return line;

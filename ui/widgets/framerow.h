@@ -52,7 +52,7 @@ private:
 };
 
 /// A line between parts of a page, in the colour of those between all panels.
-[[nodiscard]] QWidget *newLine(QWidget *parent);
+[[nodiscard]] QWidget *newLine(QWidget *parent, Qt::Orientation orientation = Qt::Horizontal);
 
 /// Puts `view`, which has no frame of its own, between two lines.
 [[nodiscard]] QWidget *betweenLines(QWidget *view);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/keyhint.h"
 
+#include "ui/widgets/flatshapes.h"
 #include "ui/widgets/palette.h"
 
 #include <QPainter>
@@ -25,10 +26,7 @@ QSize KeyHint::sizeHint() const
 void KeyHint::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(palette().color(QPalette::Midlight));
-    painter.setBrush(palette().color(QPalette::Base));
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
+    flat::drawBox(painter, rect(), palette().color(QPalette::Base), palette().color(QPalette::Midlight));
     painter.setPen(toneText(palette(), Tone::Muted));
     painter.drawText(rect(), Qt::AlignCenter, text());
 }

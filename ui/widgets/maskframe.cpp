@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/maskframe.h"
 
+#include "ui/widgets/flatshapes.h"
+
 #include <QFontMetricsF>
 #include <QPainter>
 
@@ -9,12 +11,7 @@ namespace etcdscope {
 void paintMaskFrame(QPainter &painter, const QRectF &place, const QColor &text)
 {
     const auto faded = [&text](int alpha) { return QColor(text.red(), text.green(), text.blue(), alpha); };
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(faded(77));
-    painter.setBrush(faded(20));
-    painter.drawRoundedRect(QRectF(place.toRect()).adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
-    painter.restore();
+    flat::drawBox(painter, place.toRect(), faded(20), faded(77));
 }
 
 void paintMaskFrames(QPainter &painter, const QRectF &place, const QString &line,

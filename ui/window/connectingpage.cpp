@@ -15,6 +15,7 @@
 #include "ui/widgets/announce.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
@@ -58,15 +59,11 @@ ConnectingPage::ConnectingPage(Session &session, QWidget *parent)
     for (QWidget *later : std::initializer_list<QWidget *>{m_trouble, m_problem, m_details})
         later->hide();
 
-    auto *const rule = new QWidget(this);
-    rule->setFixedHeight(1);
-    rule->setAutoFillBackground(true);
-    rule->setBackgroundRole(QPalette::Midlight);
     auto *const trouble = new QVBoxLayout(m_trouble);
     trouble->setContentsMargins(0, 4, 0, 0);
     trouble->setSpacing(8);
     m_trouble->setMinimumHeight(1); // otherwise its notes would ask for the height that they have when narrow
-    trouble->addWidget(rule);
+    trouble->addWidget(newLine(this));
     trouble->addWidget(m_cause);
     trouble->addWidget(m_remedy);
     trouble->addLayout(m_formPlace);

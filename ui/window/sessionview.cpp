@@ -11,6 +11,7 @@
 #include "ui/log/logpanel.h"
 #include "ui/log/operationtext.h"
 #include "ui/text/kinetext.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
@@ -56,19 +57,6 @@
 namespace etcdscope {
 
 namespace {
-
-/// One pixel between two parts.
-QWidget *line(Qt::Orientation orientation, QWidget *parent)
-{
-    auto *const made = new QWidget(parent);
-    made->setAutoFillBackground(true);
-    made->setBackgroundRole(QPalette::Midlight);
-    if (orientation == Qt::Vertical)
-        made->setFixedWidth(1);
-    else
-        made->setFixedHeight(1);
-    return made;
-}
 
 /// Qt loads a font when it is first used. Doing that ahead shortens the turn in which the workspaces are
 /// built.
@@ -342,7 +330,7 @@ void SessionView::buildLayout()
     connect(m_stack, &QStackedWidget::currentChanged, reason, &MessageBar::dismiss);
     middle->addWidget(reason);
     middle->addWidget(m_splitter, 1);
-    m_frame = {m_rail, line(Qt::Vertical, this), line(Qt::Horizontal, this), m_statusLine};
+    m_frame = {m_rail, newLine(this, Qt::Vertical), newLine(this), m_statusLine};
     auto *upper = new QHBoxLayout;
     upper->setSpacing(0);
     upper->addWidget(m_rail);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/startcard.h"
 
+#include "ui/widgets/flatshapes.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QBoxLayout>
@@ -26,10 +27,7 @@ StartCard::StartCard(Glyph glyph, const QString &title, const QString &noteName,
     , m_controls(new QHBoxLayout)
 {
     setBackgroundRole(QPalette::Base);
-    QFont font = m_title->font();
-    font.setPointSizeF(font.pointSizeF() * 10 / 9);
-    font.setBold(true);
-    m_title->setFont(font);
+    makeBold(m_title);
     m_title->setIndent(cardGlyphSide + 8);
     m_title->setMinimumHeight(cardGlyphSide);
     m_note->setAlignment(Qt::AlignLeading | Qt::AlignTop);
@@ -55,10 +53,7 @@ void StartCard::setNote(const QString &text, Tone tone)
 void StartCard::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(palette().color(QPalette::Midlight));
-    painter.setBrush(palette().color(QPalette::Base));
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
+    flat::drawBox(painter, rect(), palette().color(QPalette::Base), palette().color(QPalette::Midlight));
     const QRect place = QStyle::alignedRect(layoutDirection(), Qt::AlignLeading | Qt::AlignVCenter,
                                             {cardGlyphSide, cardGlyphSide}, m_title->geometry());
     paintGlyph(painter, place, m_glyph, palette().color(QPalette::Link));

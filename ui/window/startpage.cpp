@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "ui/connections/connectionspage.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
@@ -101,12 +102,7 @@ StartPage::StartPage(QWidget *parent)
     m_column->addStretch();
 
     // Only the list scrolls, unless the window is too small for the cards.
-    auto *const area = new QScrollArea(this);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setFocusPolicy(Qt::NoFocus);
-    area->setWidgetResizable(true);
-    area->setWidget(m_content);
-    newColumn(this)->addWidget(area);
+    newColumn(this)->addWidget(inScrollArea(m_content, this));
 
     connect(m_connect, &ConnectCard::addressEntered, m_problem, &MessageBar::dismiss);
     connect(m_connect, &ConnectCard::linkEntered, m_problem, &MessageBar::dismiss);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/environmentbadge.h"
 
+#include "ui/widgets/flatshapes.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/environmentlook.h"
 
@@ -61,11 +62,9 @@ void EnvironmentStripe::paintEvent(QPaintEvent *)
 void EnvironmentBadge::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
     const QColor muted = palette().color(QPalette::PlaceholderText);
-    painter.setPen(m_fill.isValid() ? QPen(Qt::NoPen) : QPen(muted, 1));
-    painter.setBrush(m_fill.isValid() ? QBrush(m_fill) : QBrush(Qt::NoBrush));
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
+    flat::drawBox(painter, rect(), m_fill.isValid() ? m_fill : Qt::transparent,
+                  m_fill.isValid() ? QColor() : muted);
     painter.setPen(m_fill.isValid() ? textOn(m_fill) : muted);
     const QRect inner = rect().adjusted(6, 0, -6, 0);
     painter.drawText(inner, Qt::AlignCenter, fontMetrics().elidedText(m_text, Qt::ElideRight, inner.width()));
