@@ -58,25 +58,25 @@ FieldNote::FieldNote(QWidget *field)
 
 void FieldNote::explain(const QString &text)
 {
-    showText(text, Look::Muted);
+    showText(text, Tone::Muted);
 }
 
 void FieldNote::complain(const QString &text)
 {
-    showText(text, Look::Error);
+    showText(text, Tone::Error);
 }
 
 void FieldNote::warn(const QString &text)
 {
-    showText(text, Look::Warning);
+    showText(text, Tone::Warning);
 }
 
-void FieldNote::showText(const QString &text, Look look)
+void FieldNote::showText(const QString &text, Tone tone)
 {
     setText(text);
     m_field->setAccessibleDescription(text.isEmpty() ? m_field->property("hint").toString() : text);
     setVisible(!text.isEmpty());
-    if (std::exchange(m_look, look) != look)
+    if (std::exchange(m_tone, tone) != tone)
         updateLook();
 }
 
@@ -89,11 +89,8 @@ void FieldNote::changeEvent(QEvent *event)
 
 void FieldNote::updateLook()
 {
-    const Tone tone = m_look == Look::Error     ? Tone::Error
-                      : m_look == Look::Warning ? Tone::Warning
-                                                : Tone::Muted;
     QPalette colours = QGuiApplication::palette();
-    colours.setColor(QPalette::WindowText, toneText(colours, tone, QPalette::Window));
+    colours.setColor(QPalette::WindowText, toneText(colours, m_tone, QPalette::Window));
     setPalette(colours);
 }
 

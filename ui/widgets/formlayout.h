@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/widgets/palette.h"
+
 #include <QGridLayout>
 #include <QHash>
 #include <QLabel>
@@ -26,13 +28,11 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    enum class Look { Muted, Warning, Error };
-
-    void showText(const QString &text, Look look);
+    void showText(const QString &text, Tone tone);
     void updateLook();
 
     QWidget *m_field;
-    Look m_look = Look::Muted;
+    Tone m_tone = Tone::Muted;
 };
 
 /// Explains a field in its tooltip. Screen readers get the text too, unless a FieldNote says something else.

@@ -10,7 +10,6 @@ void HexEdits::reset(QByteArray bytes)
     m_bytes = std::move(bytes);
     m_edits.clear();
     m_done = 0;
-    m_clean = 0;
 }
 
 void HexEdits::replace(qsizetype offset, qsizetype count, QByteArrayView inserted, bool joined)

@@ -32,7 +32,7 @@ public:
     std::optional<qsizetype> redo();
 
     /// Whether an edit since reset() is in effect.
-    [[nodiscard]] bool isModified() const { return m_done != m_clean; }
+    [[nodiscard]] bool isModified() const { return canUndo(); }
 
 private:
     struct Edit
@@ -45,7 +45,6 @@ private:
     QByteArray m_bytes;
     std::vector<Edit> m_edits;
     size_t m_done = 0; // the edits before this index are in effect
-    size_t m_clean = 0;
 };
 
 } // namespace etcdscope

@@ -96,11 +96,7 @@ void HexView::announceCursor()
 void HexView::edited(qsizetype cursor)
 {
     relayout();
-    m_cursor = std::clamp<qsizetype>(cursor, 0, data().size());
-    m_anchor = m_cursor;
-    m_secondDigit = false;
-    showCursor();
-    announceCursor();
+    moveTo(cursor, false);
     emit dataEdited();
 }
 

@@ -42,8 +42,6 @@ std::optional<Tone> toneOf(RowKind kind)
         return Tone::Added;
     case RowKind::Removed:
         return Tone::Removed;
-    case RowKind::Changed:
-        return Tone::Changed;
     case RowKind::Conflict:
         return Tone::Warning;
     default:

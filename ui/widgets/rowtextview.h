@@ -12,7 +12,7 @@ class Gutter;
 
 /// The kind of a row in a comparison, which decides its colour. The row's gutter or text shows the same with
 /// a sign.
-enum class RowKind { Plain, Heading, Added, Removed, Changed, Conflict, Filler };
+enum class RowKind { Plain, Heading, Added, Removed, Conflict, Filler };
 
 struct TextRow
 {
