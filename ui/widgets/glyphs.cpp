@@ -16,15 +16,19 @@ namespace etcdscope {
 
 namespace {
 
+QPainterPath strokes(std::initializer_list<std::initializer_list<QPointF>> lines)
+{
+    QPainterPath path;
+    for (const auto &points : lines)
+        path.addPolygon(QList<QPointF>(points));
+    return path;
+}
+
 QPainterPath keysPath()
 {
     QPainterPath path; // a tree: a trunk with three branches
     path.addRect(1.5, 1.5, 5, 3);
-    path.moveTo(4, 4.5);
-    path.lineTo(4, 13);
-    path.lineTo(8.5, 13);
-    path.moveTo(4, 8);
-    path.lineTo(8.5, 8);
+    path.addPath(strokes({{{4, 4.5}, {4, 13}, {8.5, 13}}, {{4, 8}, {8.5, 8}}}));
     path.addRect(8.5, 6.5, 6, 3);
     path.addRect(8.5, 11.5, 6, 3);
     return path;
@@ -38,49 +42,6 @@ QPainterPath logPath()
         path.lineTo(14.5, y);
         path.addEllipse(QPointF(2.5, y), 0.9, 0.9);
     }
-    return path;
-}
-
-QPainterPath addPath()
-{
-    QPainterPath path;
-    path.moveTo(8, 3);
-    path.lineTo(8, 13);
-    path.moveTo(3, 8);
-    path.lineTo(13, 8);
-    return path;
-}
-
-QPainterPath closePath()
-{
-    QPainterPath path;
-    path.moveTo(4, 4);
-    path.lineTo(12, 12);
-    path.moveTo(12, 4);
-    path.lineTo(4, 12);
-    return path;
-}
-
-QPainterPath playgroundPath()
-{
-    QPainterPath path; // start
-    path.moveTo(4.5, 2.5);
-    path.lineTo(13, 8);
-    path.lineTo(4.5, 13.5);
-    path.closeSubpath();
-    return path;
-}
-
-QPainterPath folderPath()
-{
-    QPainterPath path;
-    path.moveTo(1.5, 13);
-    path.lineTo(1.5, 3.5);
-    path.lineTo(6, 3.5);
-    path.lineTo(7.5, 5.5);
-    path.lineTo(14.5, 5.5);
-    path.lineTo(14.5, 13);
-    path.closeSubpath();
     return path;
 }
 
@@ -108,13 +69,6 @@ QPainterPath clockPath()
     return path;
 }
 
-QPainterPath flagPath()
-{
-    QPainterPath path;
-    path.addPolygon(QPolygonF({{3.5, 14.5}, {3.5, 2}, {13, 2}, {10.5, 5.5}, {13, 9}, {3.5, 9}}));
-    return path;
-}
-
 /// A pie with one quarter pulled out.
 QPainterPath usagePath()
 {
@@ -133,17 +87,7 @@ QPainterPath clusterPath()
     QPainterPath path;
     for (const QPointF &centre : {QPointF(8, 3.5), QPointF(3.3, 12.3), QPointF(12.7, 12.3)})
         path.addEllipse(centre, 2.1, 2.1);
-    for (const QLineF &line :
-         {QLineF(7, 5.4, 4.3, 10.4), QLineF(9, 5.4, 11.7, 10.4), QLineF(5.4, 12.3, 10.6, 12.3)})
-        path.addPolygon(QPolygonF({line.p1(), line.p2()}));
-    return path;
-}
-
-QPainterPath strokes(std::initializer_list<std::initializer_list<QPointF>> lines)
-{
-    QPainterPath path;
-    for (const auto &points : lines)
-        path.addPolygon(QList<QPointF>(points));
+    path.addPath(strokes({{{7, 5.4}, {4.3, 10.4}}, {{9, 5.4}, {11.7, 10.4}}, {{5.4, 12.3}, {10.6, 12.3}}}));
     return path;
 }
 
@@ -162,17 +106,6 @@ QPainterPath searchPath()
     path.addEllipse(QPointF(6.7, 6.7), 4.4, 4.4);
     path.moveTo(10, 10);
     path.lineTo(14, 14);
-    return path;
-}
-
-QPainterPath goToPath()
-{
-    QPainterPath path;
-    path.moveTo(2.5, 8);
-    path.lineTo(13.5, 8);
-    path.moveTo(9.5, 4);
-    path.lineTo(13.5, 8);
-    path.lineTo(9.5, 12);
     return path;
 }
 
@@ -218,11 +151,7 @@ QPainterPath informationPath()
 
 QPainterPath warningPath()
 {
-    QPainterPath path;
-    path.moveTo(8, 2);
-    path.lineTo(14.6, 13.6);
-    path.lineTo(1.4, 13.6);
-    path.closeSubpath();
+    QPainterPath path = strokes({{{8, 2}, {14.6, 13.6}, {1.4, 13.6}, {8, 2}}});
     addMark(path, 6.4, 9.4, 11.4);
     return path;
 }
@@ -251,17 +180,17 @@ QPainterPath pathOf(Glyph glyph)
     case Glyph::Log:
         return logPath();
     case Glyph::Add:
-        return addPath();
+        return strokes({{{8, 3}, {8, 13}}, {{3, 8}, {13, 8}}});
     case Glyph::Close:
-        return closePath();
+        return strokes({{{4, 4}, {12, 12}}, {{12, 4}, {4, 12}}});
     case Glyph::Playground:
-        return playgroundPath();
+        return strokes({{{4.5, 2.5}, {13, 8}, {4.5, 13.5}, {4.5, 2.5}}});
     case Glyph::Locked:
         return lockPath(true);
     case Glyph::Unlocked:
         return lockPath(false);
     case Glyph::Folder:
-        return folderPath();
+        return strokes({{{1.5, 13}, {1.5, 3.5}, {6, 3.5}, {7.5, 5.5}, {14.5, 5.5}, {14.5, 13}, {1.5, 13}}});
     case Glyph::File:
         return strokes({{{3.5, 1.5}, {9.5, 1.5}, {12.5, 4.5}, {12.5, 14.5}, {3.5, 14.5}, {3.5, 1.5}},
                         {{9.5, 1.5}, {9.5, 4.5}, {12.5, 4.5}}});
@@ -282,13 +211,13 @@ QPainterPath pathOf(Glyph glyph)
     case Glyph::Search:
         return searchPath();
     case Glyph::GoTo:
-        return goToPath();
+        return strokes({{{2.5, 8}, {13.5, 8}}, {{9.5, 4}, {13.5, 8}, {9.5, 12}}});
     case Glyph::Copy:
         return copyPath();
     case Glyph::Clock:
         return clockPath();
     case Glyph::Flag:
-        return flagPath();
+        return strokes({{{3.5, 14.5}, {3.5, 2}, {13, 2}, {10.5, 5.5}, {13, 9}, {3.5, 9}}});
     case Glyph::Cluster:
         return clusterPath();
     case Glyph::Usage:
