@@ -150,26 +150,22 @@ void SessionRestore::addPage(const RememberedTab &tab)
     });
 }
 
-RestoredPage *SessionRestore::pageOf(const QUuid &profile) const
+QList<RestoredPage *> SessionRestore::pagesOf(const QUuid &profile) const
 {
-    const auto tabs = m_window.tabs();
-    const auto found = std::ranges::find_if(tabs, [&](const QWidget *tab) {
-        const auto page = m_pages.constFind(tab);
-        return page != m_pages.cend() && page->profile == profile;
-    });
-    return found == tabs.end() ? nullptr : static_cast<RestoredPage *>(*found);
-}
-
-bool SessionRestore::request(const QUuid &profile)
-{
-    QList<RestoredPage *> pages; // a session may come at once and take the place of its page
-    const auto tabs = m_window.tabs();
-    for (QWidget *tab : tabs) {
+    QList<RestoredPage *> pages;
+    for (QWidget *const tab : m_window.tabs()) {
         const auto page = m_pages.constFind(tab);
         if (page != m_pages.cend() && page->profile == profile)
             pages += static_cast<RestoredPage *>(tab);
     }
-    for (RestoredPage *page : std::as_const(pages)) {
+    return pages;
+}
+
+bool SessionRestore::request(const QUuid &profile)
+{
+    // Find all pages first: a session may come at once and take the place of its page.
+    const QList<RestoredPage *> pages = pagesOf(profile);
+    for (RestoredPage *page : pages) {
         m_unasked.insert(page);
         page->request();
     }

@@ -53,7 +53,7 @@ public:
     /// false when there are none.
     [[nodiscard]] bool request(const QUuid &profile);
     /// Returns a restored tab of this profile that was not shown yet; null when there is none.
-    [[nodiscard]] RestoredPage *pageOf(const QUuid &profile) const;
+    [[nodiscard]] RestoredPage *pageOf(const QUuid &profile) const { return pagesOf(profile).value(0); }
     /// As request(), in a new tab. The tab comes to the front now, and not when its session is ready, because
     /// the user may be typing by then.
     void requestInFront(const Profile &profile);
@@ -87,6 +87,7 @@ private:
         RememberedTab tab;
     };
 
+    [[nodiscard]] QList<RestoredPage *> pagesOf(const QUuid &profile) const;
     void addPage(const RememberedTab &tab);
     void restoreCrashed(QList<RememberedTab> &tabs);
     void follow();

@@ -2,7 +2,6 @@
 #include "ui/window/layoutmemory.h"
 
 #include "ui/widgets/columnpolicy.h"
-#include "ui/workspace/actionregistry.h"
 
 #include <QAbstractItemView>
 #include <QAction>
@@ -119,30 +118,14 @@ template<class Part> void restoreParts(QWidget &root, const QSettings &settings)
     }
 }
 
-/// Modes that a person has chosen.
-QList<QToolButton *> rememberedButtons(const QWidget &root)
+/// The buttons or actions of modes that a person has chosen.
+template<class Part> QList<Part *> rememberedParts(const QWidget &root)
 {
-    QList<QToolButton *> buttons = root.findChildren<QToolButton *>();
-    buttons.removeIf([](const QToolButton *button) {
-        return !button->isCheckable() || button->objectName().isEmpty() ||
-               !button->property("remembered").toBool();
+    QList<Part *> parts = root.findChildren<Part *>();
+    parts.removeIf([](const Part *part) {
+        return !part->isCheckable() || part->objectName().isEmpty() || !part->property("remembered").toBool();
     });
-    return buttons;
-}
-
-QList<QAction *> rememberedActions(const QWidget &root)
-{
-    QList<QAction *> actions = root.findChildren<QAction *>();
-    actions.removeIf([](const QAction *action) {
-        return !action->isCheckable() || ActionRegistry::idOf(action).isEmpty() ||
-               !action->property("remembered").toBool();
-    });
-    return actions;
-}
-
-QString nameOf(const QAction &action)
-{
-    return QString::fromLatin1(ActionRegistry::idOf(&action));
+    return parts;
 }
 
 } // namespace
@@ -151,15 +134,15 @@ void saveLayout(const QWidget &root, QSettings &settings)
 {
     saveParts<QSplitter>(root, settings);
     saveParts<QHeaderView>(root, settings);
-    for (const QToolButton *button : rememberedButtons(root))
+    for (const QToolButton *button : rememberedParts<QToolButton>(root))
         settings.setValue(button->objectName(), button->isChecked());
     QSet<QString> saved;
-    for (const QAction *action : rememberedActions(root)) {
+    for (const QAction *action : rememberedParts<QAction>(root)) {
         const auto *const owner = qobject_cast<const QWidget *>(action->parent());
-        if (saved.contains(nameOf(*action)) && !(owner && owner->isVisibleTo(&root)))
+        if (saved.contains(action->objectName()) && !(owner && owner->isVisibleTo(&root)))
             continue;
-        saved.insert(nameOf(*action));
-        settings.setValue(nameOf(*action), action->isChecked());
+        saved.insert(action->objectName());
+        settings.setValue(action->objectName(), action->isChecked());
     }
 }
 
@@ -167,10 +150,10 @@ void restoreLayout(QWidget &root, const QSettings &settings)
 {
     restoreParts<QSplitter>(root, settings);
     restoreParts<QHeaderView>(root, settings);
-    for (QToolButton *button : rememberedButtons(root))
+    for (QToolButton *button : rememberedParts<QToolButton>(root))
         button->setChecked(settings.value(button->objectName(), button->isChecked()).toBool());
-    for (QAction *action : rememberedActions(root))
-        action->setChecked(settings.value(nameOf(*action), action->isChecked()).toBool());
+    for (QAction *action : rememberedParts<QAction>(root))
+        action->setChecked(settings.value(action->objectName(), action->isChecked()).toBool());
 }
 
 } // namespace etcdscope

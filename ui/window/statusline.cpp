@@ -35,6 +35,16 @@ QLabel *label(const char *name, QWidget *parent)
     return made;
 }
 
+QPushButton *newStatusLink(const char *name, const QString &text, QWidget *parent)
+{
+    auto *const link = new QPushButton(text, parent);
+    link->setObjectName(QLatin1String(name));
+    link->setFixedHeight(parent->fontMetrics().height() + 2);
+    link->setFocusPolicy(Qt::TabFocus);
+    setButtonRole(*link, ButtonRole::Link);
+    return link;
+}
+
 void setText(QLabel *label, const QString &text, const QString &meaning)
 {
     label->setText(text);
@@ -53,11 +63,11 @@ StatusLine::StatusLine(QWidget *parent)
     , m_keys(label("status.keys", this))
     , m_reads(label("status.reads", this))
     , m_files(label("status.files", this))
-    , m_unsaved(new QPushButton(this))
+    , m_unsaved(newStatusLink("status.unsaved", {}, this))
     , m_roundTrip(label("status.roundTrip", this))
     , m_user(label("status.user", this))
     , m_note(new CutLabel(this))
-    , m_offer(new QPushButton(this))
+    , m_offer(newStatusLink("status.offer", {}, this))
 {
     setObjectName(QStringLiteral("status"));
     setAccessibleName(tr("Session status"));
@@ -75,14 +85,9 @@ StatusLine::StatusLine(QWidget *parent)
     for (QLabel *fact : {m_endpoint, m_keys, m_reads, m_files, m_roundTrip, m_user})
         layout->addWidget(fact);
     layout->addWidget(m_note, 1);
-    m_unsaved->setObjectName(QStringLiteral("status.unsaved"));
-    m_offer->setObjectName(QStringLiteral("status.offer"));
     for (QPushButton *link : {m_offer, m_unsaved}) {
         layout->addWidget(link);
-        link->setFixedHeight(fontMetrics().height() + 2);
-        link->setFocusPolicy(Qt::TabFocus);
         link->hide();
-        setButtonRole(*link, ButtonRole::Link);
     }
     setTabOrder(m_offer, m_unsaved);
     m_noteTimer.setTimerType(Qt::PreciseTimer);
@@ -97,11 +102,7 @@ StatusLine::StatusLine(QWidget *parent)
 
 QPushButton &StatusLine::addLink(const QString &text, const char *name)
 {
-    auto *const link = new QPushButton(text, this);
-    link->setObjectName(QLatin1String(name));
-    link->setFixedHeight(fontMetrics().height() + 2);
-    link->setFocusPolicy(Qt::TabFocus);
-    setButtonRole(*link, ButtonRole::Link);
+    QPushButton *const link = newStatusLink(name, text, this);
     layout()->addWidget(link);
     return *link;
 }
@@ -174,12 +175,8 @@ void StatusLine::showJobs(const JobList &jobs)
 void StatusLine::addJob(const Job &job)
 {
     auto *const part = new QWidget(this);
-    auto *const name = new QPushButton(JobLabel::of(job).name, part);
-    name->setObjectName(QStringLiteral("status.job"));
-    name->setFixedHeight(fontMetrics().height() + 2);
-    name->setFocusPolicy(Qt::TabFocus);
+    QPushButton *const name = newStatusLink("status.job", JobLabel::of(job).name, part);
     name->setAutoDefault(true); // Enter presses it while it has the focus
-    setButtonRole(*name, ButtonRole::Link);
     connect(name, &QPushButton::clicked, &job, [this, &job] { emit jobClicked(job); });
     auto *const bar = new JobBar(QStringLiteral("status.jobProgress"), part);
     bar->setAccessibleName(name->text());
