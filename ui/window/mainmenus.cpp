@@ -2,10 +2,12 @@
 //
 // The menus of the main window.
 #include "ui/widgets/systemkeys.h"
+#include "ui/window/aboutdialog.h"
 #include "ui/window/editoractions.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessiontabs.h"
 #include "ui/window/sessionview.h"
+#include "ui/window/startpage.h"
 #include "ui/workspace/menusection.h"
 
 #include <QAbstractSpinBox>
@@ -208,8 +210,11 @@ void MainWindow::addFileActions()
     connect(create, &QAction::triggered, this, &MainWindow::newConnectionRequested);
     connect(open, &QAction::triggered, this, &MainWindow::showStartPage);
     connect(file, &QAction::triggered, this, &MainWindow::fileRequested);
-    connect(playground, &QAction::triggered, this, &MainWindow::requestPlayground);
-    connect(closeTab, &QAction::triggered, this, &MainWindow::closeCurrentTab);
+    connect(playground, &QAction::triggered, this, [this] {
+        showStartPage();
+        emit playgroundRequested();
+    });
+    connect(closeTab, &QAction::triggered, this, [this] { this->closeTab(m_tabs->currentIndex()); });
     connect(quit, &QAction::triggered, this, &QWidget::close);
 
     QToolButton &addTab = m_tabs->addButton();
@@ -370,7 +375,7 @@ void MainWindow::addHelpActions()
     about->setMenuRole(QAction::AboutRole);
     connect(palette, &QAction::triggered, this, &MainWindow::openPalette);
     connect(shortcuts, &QAction::triggered, this, &MainWindow::openShortcuts);
-    connect(about, &QAction::triggered, this, &MainWindow::openAbout);
+    connect(about, &QAction::triggered, this, [this] { (new AboutDialog(this))->open(); });
 }
 
 QAction *MainWindow::addWindowAction(const char *id, const QString &text, const QString &group,

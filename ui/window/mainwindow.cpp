@@ -7,7 +7,6 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/window/aboutdialog.h"
 #include "ui/window/alertbutton.h"
 #include "ui/window/commandpalette.h"
 #include "ui/window/keyboardkeeper.h"
@@ -336,12 +335,6 @@ void MainWindow::addCornerButton(QWidget &button, const SessionView &view)
     follow();
 }
 
-void MainWindow::requestPlayground()
-{
-    showStartPage();
-    emit playgroundRequested();
-}
-
 void MainWindow::closeTab(int index)
 {
     QPointer<QWidget> tab = m_tabs->widget(index);
@@ -352,11 +345,6 @@ void MainWindow::closeTab(int index)
         emit tabClosing(tab);
         removeTab(tab);
     });
-}
-
-void MainWindow::closeCurrentTab()
-{
-    closeTab(m_tabs->currentIndex());
 }
 
 /// An open key keeps its connection open even if another page or key space is in front. The key's page then
@@ -370,7 +358,7 @@ void MainWindow::closeKeyOrTab()
     const auto closeKey = std::ranges::find_if(actions, [](const QAction *action) {
         return ActionRegistry::sectionOf(action) == MenuSection::CloseKey && action->isEnabled();
     });
-    closeKey == actions.end() ? closeCurrentTab() : (*closeKey)->trigger();
+    closeKey == actions.end() ? closeTab(m_tabs->currentIndex()) : (*closeKey)->trigger();
 }
 
 void MainWindow::removeTab(QWidget *tab)
@@ -501,12 +489,6 @@ void MainWindow::openShortcuts()
     resetUndoAction(SharedCommand::Redo);
     auto *sheet = new ShortcutDialog(reachableActions(), this);
     sheet->open();
-}
-
-void MainWindow::openAbout()
-{
-    auto *about = new AboutDialog(this);
-    about->open();
 }
 
 QList<QAction *> MainWindow::reachableActions() const

@@ -141,9 +141,7 @@ private:
     void updateUndoAction(SharedCommand command);
     void resetUndoAction(SharedCommand command);
     void pressAtFocus(const QKeySequence &keys);
-    void requestPlayground();
     void closeTab(int index);
-    void closeCurrentTab();
     void closeKeyOrTab();
     SessionView *insertView(int place, SessionView *view);
     void removeTab(QWidget *tab);
@@ -157,7 +155,6 @@ private:
     void openPalette();
     void revealFinder(const Finder *finder);
     void openShortcuts();
-    void openAbout();
     [[nodiscard]] QList<QAction *> reachableActions() const;
     void saveLayout();
     void restoreWindow();

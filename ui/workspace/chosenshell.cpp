@@ -9,22 +9,18 @@ namespace etcdscope {
 
 namespace {
 
-std::atomic<Shell> &storedShell()
-{
-    static std::atomic<Shell> shell = usualShell;
-    return shell;
-}
+std::atomic<Shell> storedShell = usualShell;
 
 } // namespace
 
 Shell chosenShell()
 {
-    return storedShell();
+    return storedShell;
 }
 
 void setChosenShell(Shell shell)
 {
-    storedShell() = shell;
+    storedShell = shell;
 }
 
 QString memberShellNote()
