@@ -20,7 +20,6 @@ PastComparison::PastComparison(KeySpace &present, KeySpace &past, KeyRanges rang
     , m_ranges(std::move(ranges))
     , m_now(now)
     , m_earlier(std::move(earlier))
-    , m_count(past.store())
     , m_entries(std::make_shared<PastEntries>(
           PastEntries{.since = m_earlier.at.isValid() ? m_earlier.at.value : then.value,
                       .readAt = then.value,
@@ -184,24 +183,22 @@ void PastComparison::readPast()
 /// If the unchanged and the changed keys are all that there were, none was deleted.
 void PastComparison::countPast()
 {
-    std::vector<KeyCount::Part> parts;
+    std::vector<PinnedRange> parts;
     for (const KeyRange &range : m_ranges)
         parts.push_back({range, {m_entries->readAt}});
-    connect(&m_count, &KeyCount::finished, this, [this](const std::optional<Error> &error) {
-        if (error)
+    m_count = countKeys(m_past.store(), parts, this).then(this, [this](const Result<qint64> &keys) {
+        if (!keys)
             return whenLoaded(m_past, m_ranges, &PastComparison::scanPast);
-        m_entries->keysAtReading = m_count.keys();
-        m_count.keys() == m_unchanged + qint64(m_entries->past.size()) ? readPresent() : findDeletions();
+        m_entries->keysAtReading = *keys;
+        *keys == m_unchanged + qint64(m_entries->past.size()) ? readPresent() : findDeletions(*keys);
     });
-    m_count.start(std::move(parts));
 }
 
-void PastComparison::findDeletions()
+void PastComparison::findDeletions(qint64 keys)
 {
     for (const Entry &entry : m_entries->past)
         m_deletions.countPastKeyInItsSlice(entry.key);
-    m_finding =
-        m_deletions.findRangesWithDeletions(m_past.store(), m_ranges, m_entries->readAt, m_count.keys());
+    m_finding = m_deletions.findRangesWithDeletions(m_past.store(), m_ranges, m_entries->readAt, keys);
     m_finding.then(this, [this](const Result<KeyRanges> &ranges) {
         whenLoaded(m_past, *ranges, &PastComparison::scanPast);
     });

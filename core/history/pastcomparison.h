@@ -70,7 +70,7 @@ private:
     void scanCachedNames();
     void readPast();
     void countPast();
-    void findDeletions();
+    void findDeletions(qint64 keys);
     void scanPast();
     void readPresent();
     [[nodiscard]] bool add(QByteArrayView key);
@@ -88,7 +88,7 @@ private:
     const LiveFeed *m_awaited = nullptr;
     QTimer m_patience; // with the watch
     QTimer m_lagging;  // while the session's index is behind
-    KeyCount m_count;
+    Call<qint64> m_count;
     DeletionSearch m_deletions;
     std::set<QByteArray> m_keys;
     std::vector<QByteArray> m_unread; // of m_keys, in the past

@@ -18,7 +18,7 @@ void useCachedNames(IndexImage image, const KeyRanges &ranges, CompactedState &s
 {
     KeyRanges covered;
     bool areOfThen = true;
-    for (const KeyCount::Part &place : image.places) {
+    for (const PinnedRange &place : image.places) {
         if (place.at >= state.at && !ranges.within(place.range).isEmpty()) {
             covered = covered.with(place.range);
             areOfThen = areOfThen && place.at == state.at;

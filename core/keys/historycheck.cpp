@@ -30,11 +30,7 @@ HistoryCheck::HistoryCheck(KeyStore &store, const KeyIndex &index, const RangeWa
     , m_store(store)
     , m_index(index)
     , m_watches(watches)
-    , m_count(store)
 {
-    connect(&m_count, &KeyCount::finished, this, [this](const std::optional<Error> &error) {
-        emit finished(error, !error && m_count.keys() == m_index.keyCount());
-    });
 }
 
 HistoryCheck::~HistoryCheck() = default;
@@ -113,11 +109,13 @@ bool HistoryCheck::startCount(const KeyIndex::NewestChange &known)
 {
     if (!m_store.features().history || known.modRevision >= m_watches.applied().value)
         return false;
-    std::vector<KeyCount::Part> places = m_watches.places();
+    const std::vector<PinnedRange> places = m_watches.places();
     if (places.empty())
         return false;
     m_asked.start();
-    m_count.start(std::move(places));
+    m_count = countKeys(m_store, places, this).then(this, [this](const Result<qint64> &keys) {
+        emit finished(keys ? std::nullopt : std::optional(keys.error()), keys && *keys == m_index.keyCount());
+    });
     return true;
 }
 

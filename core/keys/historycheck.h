@@ -65,7 +65,7 @@ private:
     Call<ReadResult> m_read;
     std::vector<Call<ReadResult>> m_sampleReads;
     size_t m_unconfirmed = 0; // keys of the sample
-    KeyCount m_count;
+    Call<qint64> m_count;
     QElapsedTimer m_asked;
     Position m_answeredAt;
 };

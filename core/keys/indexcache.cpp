@@ -41,7 +41,7 @@ IndexCache::~IndexCache()
 std::optional<IndexImage> IndexCache::take(const KeyRanges &ranges, char separator)
 {
     if (!m_image || m_image->user != m_user() || m_image->separator != separator ||
-        !std::ranges::equal(m_image->places, ranges, {}, &KeyCount::Part::range))
+        !std::ranges::equal(m_image->places, ranges, {}, &PinnedRange::range))
         return std::nullopt;
     m_taken = m_image->places;
     return std::exchange(m_image, std::nullopt);
@@ -66,7 +66,7 @@ void IndexCache::reject(Flaw flaw, const QString &detail)
 
 void IndexCache::keep(IndexImage image)
 {
-    const auto isSame = [](const KeyCount::Part &one, const KeyCount::Part &other) {
+    const auto isSame = [](const PinnedRange &one, const PinnedRange &other) {
         return one.range == other.range && one.at == other.at;
     };
     if (!m_mayWrite || !m_confirmedUser || std::ranges::equal(image.places, m_taken, isSame))

@@ -62,7 +62,7 @@ private:
     const QString m_path;
     const std::function<QByteArray()> m_user;
     std::optional<IndexImage> m_image;
-    std::vector<KeyCount::Part> m_taken; // the places in the file
+    std::vector<PinnedRange> m_taken; // the places in the file
     std::optional<QByteArray> m_confirmedUser;
     bool m_isReading = true;
     bool m_mayWrite = true;

@@ -15,7 +15,7 @@ namespace etcdscope {
 struct IndexImage
 {
     KeyIndex::Contents contents = {};
-    std::vector<KeyCount::Part> places = {}; ///< the ranges in byte order, each with the position of its keys
+    std::vector<PinnedRange> places = {}; ///< the ranges in byte order, each with the position of its keys
     quint64 clusterId = 0;
     quint64 term = 0;     ///< see ReadResult::term
     qint64 trueAt = 0;    ///< when the keys were last known to be up to date, in milliseconds since 1970

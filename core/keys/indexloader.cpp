@@ -60,14 +60,9 @@ IndexLoader::IndexLoader(KeyStore &store, KeyIndex &index, QObject *parent)
     : KeyLoader(parent)
     , m_store(store)
     , m_index(index)
-    , m_count(store)
 {
     m_countLater.setSingleShot(true);
     connect(&m_countLater, &QTimer::timeout, this, &IndexLoader::count);
-    connect(&m_count, &KeyCount::finished, this, [this](const std::optional<Error> &error) {
-        m_total = error ? 0 : m_count.keys();
-        emit progressed();
-    });
     connect(&m_pacer, &BatchPacer::wake, this, &IndexLoader::takePending);
     m_sweep.setInterval(0);
     connect(&m_sweep, &QTimer::timeout, this, &IndexLoader::sweep);
@@ -157,10 +152,13 @@ void IndexLoader::count()
         return;
     if (!m_position.isValid())
         return m_countLater.start(uncountedTime);
-    std::vector<KeyCount::Part> parts;
+    std::vector<PinnedRange> parts;
     for (const KeyRange &range : m_ranges)
         parts.push_back({range, m_position});
-    m_count.start(std::move(parts));
+    m_count = countKeys(m_store, parts, this).then(this, [this](const Result<qint64> &keys) {
+        m_total = keys ? *keys : 0;
+        emit progressed();
+    });
 }
 
 void IndexLoader::resume()

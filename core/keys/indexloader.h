@@ -107,7 +107,7 @@ private:
     std::unique_ptr<RowScout> m_scout;
     QTimer m_sweep;
     QTimer m_countLater;
-    KeyCount m_count;
+    Call<qint64> m_count;
     std::vector<std::unique_ptr<Page>> m_pages; // in flight
     std::deque<Interval> m_waiting;
     KeyRanges m_ranges;

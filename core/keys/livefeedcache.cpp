@@ -112,7 +112,7 @@ void LiveFeed::goLiveIfCaughtUp()
 void LiveFeed::keepInCache()
 {
     stop();
-    std::vector<KeyCount::Part> places = m_watches.places();
+    std::vector<PinnedRange> places = m_watches.places();
     if (m_complete && !m_partlyCompared && m_mode == LoadMode::Everything && !places.empty() &&
         m_watches.areOf(m_ranges))
         m_cache->keep({.contents = m_index.takeContents(),

@@ -42,7 +42,7 @@ void RangeWatches::reset(const KeyRanges &ranges, Position position)
         m_watches.push_back({.range = range, .resume = position, .reached = position, .touched = position});
 }
 
-void RangeWatches::restore(const std::vector<KeyCount::Part> &places, quint64 term)
+void RangeWatches::restore(const std::vector<PinnedRange> &places, quint64 term)
 {
     reset({}, {});
     m_lastTerm = term;
@@ -187,9 +187,9 @@ Position RangeWatches::appliedTo(const QByteArray &key) const
     return holder == m_watches.end() ? Position() : holder->resume;
 }
 
-std::vector<KeyCount::Part> RangeWatches::places() const
+std::vector<PinnedRange> RangeWatches::places() const
 {
-    std::vector<KeyCount::Part> places;
+    std::vector<PinnedRange> places;
     for (const Watch &watch : m_watches) {
         if (watch.touched > watch.resume)
             return {};

@@ -37,7 +37,7 @@ public:
     /// means that everything known about the store is forgotten.
     void reset(const KeyRanges &ranges, Position position);
     /// The same with what places() and lastTerm() returned in an earlier session.
-    void restore(const std::vector<KeyCount::Part> &places, quint64 term);
+    void restore(const std::vector<PinnedRange> &places, quint64 term);
     /// Whether `ranges` are those of the last reset().
     [[nodiscard]] bool areOf(const KeyRanges &ranges) const;
     void open();
@@ -61,7 +61,7 @@ public:
     [[nodiscard]] Position appliedTo(const QByteArray &key) const;
     /// Returns the ranges, each with the position from which its watch would continue. Empty while the index
     /// has newer changes of a range, because its keys are not those of any single position then.
-    [[nodiscard]] std::vector<KeyCount::Part> places() const;
+    [[nodiscard]] std::vector<PinnedRange> places() const;
     /// Says that a listing was stopped early, and that its keys are as new as `position`.
     void noteListed(Position position);
     /// The highest raft term reported by watches that have ended, see ReadResult::term. 0 = unknown.
