@@ -21,18 +21,12 @@ PrefixSearch::~PrefixSearch() = default;
 
 void PrefixSearch::start(const QByteArray &prefix)
 {
-    dropListing();
     m_prefix = prefix;
     m_entries.clear();
     m_position = {};
     m_total = 0;
     m_error.reset();
     readPage();
-}
-
-void PrefixSearch::cancel()
-{
-    dropListing();
 }
 
 void PrefixSearch::readPage()
@@ -47,54 +41,29 @@ void PrefixSearch::readPage()
     if (features.history)
         query.at = m_position;
     query.keysOnly = true;
-    m_pageBegin = m_entries.size();
-    m_listing = m_store.list(query);
-    connect(m_listing.get(), &Listing::received, this, &PrefixSearch::takePending);
-    connect(m_listing.get(), &Listing::finished, this, &PrefixSearch::pageFinished);
-}
-
-void PrefixSearch::takePending()
-{
-    EntryBatch &pending = m_listing->pending();
-    for (qsizetype i = 0; i < pending.size() && m_entries.size() < mostKeys; ++i)
-        m_entries.append(pending.key(i), {}, pending.at(i));
-    pending.clear();
-}
-
-void PrefixSearch::pageFinished(const std::optional<Error> &error)
-{
-    takePending();
-    const qint64 total = m_listing->total();
-    const Position position = m_listing->position();
-    const bool more = m_listing->more();
-    const bool hasGrown = m_entries.size() > m_pageBegin;
-    dropListing();
-    if (error) {
-        m_error = error;
+    m_listing = listPage(m_store, query, this).then(this, [this](const Result<ListedPage> &listed) {
+        if (listed)
+            return addPage(*listed);
+        m_error = listed.error();
         emit finished();
-        return;
-    }
+    });
+}
+
+void PrefixSearch::addPage(const ListedPage &page)
+{
+    for (qsizetype i = 0; i < page.entries.size() && m_entries.size() < mostKeys; ++i)
+        m_entries.append(page.entries.key(i), {}, page.entries.at(i));
     if (!m_position.isValid()) {
-        m_position = position;
-        m_total = std::max<qint64>(total, m_entries.size());
+        m_position = page.position;
+        m_total = std::max<qint64>(page.total, m_entries.size());
     }
     // A page that brings nothing and promises more would be asked for without end.
-    if (!more || !hasGrown || m_entries.size() >= mostKeys) {
+    if (!page.more || page.entries.isEmpty() || m_entries.size() >= mostKeys) {
         emit finished();
         return;
     }
     readPage();
     emit progressed();
-}
-
-/// It may be the sender.
-void PrefixSearch::dropListing()
-{
-    if (auto *const listing = m_listing.release()) {
-        listing->disconnect(this);
-        listing->setParent(this); // it must not outlive the store
-        listing->deleteLater();
-    }
 }
 
 } // namespace etcdscope

@@ -2,11 +2,10 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/store/keystore.h"
+#include "core/store/listedpage.h"
 
 #include <QObject>
 
-#include <memory>
 #include <optional>
 
 namespace etcdscope {
@@ -27,16 +26,16 @@ public:
 
     /// Starts a new search and forgets the old results.
     void start(const QByteArray &prefix);
-    /// Stops the search. Keys that were read stay. finished() is not emitted.
-    void cancel();
+    /// Stops the search. Pages that were read stay. finished() is not emitted.
+    void cancel() { m_listing.cancel(); }
 
-    [[nodiscard]] bool isActive() const { return bool(m_listing); }
+    [[nodiscard]] bool isActive() const { return m_listing.isActive(); }
     [[nodiscard]] const QByteArray &prefix() const { return m_prefix; }
     [[nodiscard]] const EntryBatch &entries() const { return m_entries; }
     [[nodiscard]] Position position() const { return m_position; } ///< invalid until the first page is there
     /// How many keys have the prefix at position(). Valid after the first page.
     [[nodiscard]] qint64 total() const { return m_total; }
-    /// Why the search ended early. Keys that were read before stay.
+    /// Why the search ended early. Pages that were read before stay.
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
 
 signals:
@@ -47,17 +46,14 @@ signals:
 
 private:
     void readPage();
-    void takePending();
-    void pageFinished(const std::optional<Error> &error);
-    void dropListing();
+    void addPage(const ListedPage &page);
 
     KeyStore &m_store;
-    std::unique_ptr<Listing> m_listing;
+    Call<ListedPage> m_listing;
     QByteArray m_prefix;
     EntryBatch m_entries;
     Position m_position;
     qint64 m_total = 0;
-    qsizetype m_pageBegin = 0; // number of entries before the current page
     std::optional<Error> m_error;
 };
 
