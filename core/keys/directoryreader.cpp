@@ -4,8 +4,6 @@
 #include "core/keys/keyindex.h"
 #include "core/keys/keytree.h"
 
-#include <QPointer>
-
 #include <algorithm>
 
 namespace etcdscope {
@@ -57,16 +55,7 @@ void DirectoryReader::cancel()
 {
     m_active = false;
     m_slicer.cancel();
-    // Their signals may be on the stack, and must not be taken for those of a later read.
-    const auto drop = [this](std::unique_ptr<Listing> &listing) {
-        if (!listing)
-            return;
-        listing->disconnect(this);
-        listing.release()->deleteLater();
-    };
-    drop(m_page);
-    for (const auto &rest : m_rests)
-        drop(rest->listing);
+    m_page.cancel();
     m_rests.clear();
 }
 
@@ -76,7 +65,7 @@ void DirectoryReader::go()
     QMetaObject::invokeMethod(
         this,
         [this] {
-            if (!m_active || m_page || m_slicer.isActive() || m_rests.size() >= mostRests)
+            if (!m_active || m_page.isActive() || m_slicer.isActive() || m_rests.size() >= mostRests)
                 return;
             if (!m_ranges.isEmpty()) {
                 askPage();
@@ -121,30 +110,24 @@ void DirectoryReader::askPage()
     if (features.history)
         query.at = m_position;
     query.keysOnly = true;
-    m_page = m_store.list(query);
-    m_page->setParent(this); // it must not outlive the store
-    connect(m_page.get(), &Listing::finished, this, &DirectoryReader::pageEnded);
+    m_page = listPage(m_store, query, this).then(this, std::bind_front(&DirectoryReader::pageEnded, this));
 }
 
-void DirectoryReader::pageEnded(const std::optional<Error> &error)
+void DirectoryReader::pageEnded(Result<ListedPage> page)
 {
-    if (!m_active)
-        return;
-    const std::shared_ptr<Listing> page(m_page.release(), [](Listing *one) { one->deleteLater(); });
-    if (error) {
-        noteRefusal(*error, m_ranges.front());
-        end(*error);
+    if (!page) {
+        noteRefusal(page.error(), m_ranges.front());
+        end(page.error());
         return;
     }
     if (!m_position.isValid())
-        m_position = page->position();
+        m_position = page->position;
     if (!m_store.features().pages) {
-        insertLevel(page);
+        insertLevel(std::move(*page));
         return;
     }
-    EntryBatch entries;
-    entries.swap(page->pending());
-    if (page->more() && entries.isEmpty()) {
+    const EntryBatch &entries = page->entries;
+    if (page->more && entries.isEmpty()) {
         end(Error{.kind = ErrorKind::Protocol,
                   .fate = RequestFate::Answered,
                   .detail = QStringLiteral("the server says that there are more keys and sends none")});
@@ -154,14 +137,14 @@ void DirectoryReader::pageEnded(const std::optional<Error> &error)
     const bool isFirst = beginsRange && m_total == 0 && m_keysRead == 0;
     if (const auto own = m_index.findDirectory(m_prefix); isFirst && own)
         m_index.forgetUnlistedIn(*own);
-    insert(*page, entries);
+    insert(*page);
     if (!m_active)
         return;
     if (beginsRange) {
-        m_total += page->total();
+        m_total += page->total;
         setCount(m_prefix, m_total);
     }
-    if (!page->more())
+    if (!page->more)
         return passRange();
     const QByteArray last = entries.key(entries.size() - 1).toByteArray();
     const KeyPiece piece = keyPiece(last, m_prefix.size(), m_index.separator());
@@ -181,12 +164,13 @@ void DirectoryReader::pageEnded(const std::optional<Error> &error)
 }
 
 /// A level comes whole, however many keys it has.
-void DirectoryReader::insertLevel(std::shared_ptr<Listing> level)
+void DirectoryReader::insertLevel(ListedPage level)
 {
-    if (const quint64 cluster = level->clusterId(); cluster != 0)
-        m_clusterId = cluster;
-    m_slicer.start([this, level = std::move(level), taken = qsizetype(0)]() mutable {
-        if (insertSome(*level, &taken))
+    if (level.clusterId != 0)
+        m_clusterId = level.clusterId;
+    const auto entries = std::make_shared<const EntryBatch>(std::move(level.entries));
+    m_slicer.start([this, entries, taken = qsizetype(0)]() mutable {
+        if (insertSome(*entries, &taken))
             return true;
         m_ranges = m_ranges.without(m_ranges.front());
         emit progressed();
@@ -195,9 +179,8 @@ void DirectoryReader::insertLevel(std::shared_ptr<Listing> level)
 }
 
 /// False when nothing is left.
-bool DirectoryReader::insertSome(Listing &level, qsizetype *taken)
+bool DirectoryReader::insertSome(const EntryBatch &entries, qsizetype *taken)
 {
-    const EntryBatch &entries = level.pending();
     const qsizetype until = std::min(entries.size(), *taken + keysAtOnce);
     m_index.insertListing(entries, *taken, until);
     m_keysRead += until - *taken;
@@ -245,36 +228,25 @@ void DirectoryReader::askPart(Rest &rest)
     query.at = m_position;
     query.countOnly = rest.isCount;
     query.keysOnly = true;
-    rest.listing = m_store.list(query);
-    rest.listing->setParent(this);
-    connect(rest.listing.get(), &Listing::finished, this,
-            [this, raw = &rest](const std::optional<Error> &error) { restEnded(raw, error); });
+    rest.listing =
+        listPage(m_store, query, this).then(this, std::bind_front(&DirectoryReader::restEnded, this, &rest));
 }
 
-void DirectoryReader::restEnded(Rest *rest, const std::optional<Error> &error)
+void DirectoryReader::restEnded(Rest *rest, const Result<ListedPage> &part)
 {
-    const auto find = [&] {
-        return std::ranges::find_if(m_rests, [rest](const auto &one) { return one.get() == rest; });
-    };
-    if (!m_active || find() == m_rests.end())
-        return;
-    Listing *const listing = rest->listing.release();
-    listing->deleteLater(); // the sender
-    if (error) {
-        noteRefusal(*error, rest->asked[rest->part]);
-        end(*error);
+    if (!part) {
+        noteRefusal(part.error(), rest->asked[rest->part]);
+        end(part.error());
         return;
     }
     if (rest->isCount) {
-        rest->counted += listing->total();
+        rest->counted += part->total;
         if (QByteArrayView(rest->asked[rest->part].begin) > QByteArrayView(rest->last))
-            m_total += listing->total(); // no page of this range has come
+            m_total += part->total; // no page of this range has come
     } else {
-        EntryBatch entries;
-        entries.swap(listing->pending());
-        insert(*listing, entries);
+        insert(*part);
     }
-    const auto at = find();
+    const auto at = std::ranges::find_if(m_rests, [rest](const auto &one) { return one.get() == rest; });
     if (!m_active || at == m_rests.end())
         return;
     if (++rest->part < rest->asked.size()) {
@@ -315,18 +287,17 @@ qint64 DirectoryReader::setCount(const QByteArray &prefix, qint64 count)
     return std::max<qint64>(0, count - here);
 }
 
-void DirectoryReader::insert(const Listing &listing, EntryBatch &entries)
+void DirectoryReader::insert(const ListedPage &page)
 {
-    if (const quint64 cluster = listing.clusterId(); cluster != 0)
-        m_clusterId = cluster;
-    m_index.insertListing(entries, 0, entries.size());
-    m_keysRead += entries.size();
+    if (page.clusterId != 0)
+        m_clusterId = page.clusterId;
+    m_index.insertListing(page.entries, 0, page.entries.size());
+    m_keysRead += page.entries.size();
     emit progressed();
 }
 
 void DirectoryReader::end(const std::optional<Error> &error)
 {
-    const QPointer<DirectoryReader> alive(this);
     cancel();
     if (!error) {
         if (const auto directory = m_index.findDirectory(m_prefix))

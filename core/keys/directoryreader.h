@@ -4,7 +4,7 @@
 #include "core/base/error.h"
 #include "core/base/slicer.h"
 #include "core/store/keyranges.h"
-#include "core/store/keystore.h"
+#include "core/store/listedpage.h"
 
 #include <QObject>
 
@@ -71,7 +71,7 @@ private:
         KeyRanges asked;  ///< the ranges that are counted or read now, one after the other
         size_t part = 0;  ///< index in `asked`
         qint64 counted = 0;
-        std::unique_ptr<Listing> listing;
+        Call<ListedPage> listing;
         bool isCount = true;
     };
 
@@ -79,17 +79,17 @@ private:
     void askPage();
     [[nodiscard]] KeyRange nextRange();
     void passRange();
-    void pageEnded(const std::optional<Error> &error);
-    void insertLevel(std::shared_ptr<Listing> level);
-    bool insertSome(Listing &level, qsizetype *taken);
+    void pageEnded(Result<ListedPage> page);
+    void insertLevel(ListedPage level);
+    bool insertSome(const EntryBatch &entries, qsizetype *taken);
     void leaveOut(const QByteArray &directory, const QByteArray &last);
     void askRest(std::unique_ptr<Rest> rest, bool isCount);
     void askPart(Rest &rest);
-    void restEnded(Rest *rest, const std::optional<Error> &error);
+    void restEnded(Rest *rest, const Result<ListedPage> &part);
     void restCounted(std::unique_ptr<Rest> rest);
     void noteRefusal(const Error &error, const KeyRange &asked);
     qint64 setCount(const QByteArray &prefix, qint64 count);
-    void insert(const Listing &listing, EntryBatch &entries);
+    void insert(const ListedPage &page);
     void end(const std::optional<Error> &error);
 
     KeyStore &m_store;
@@ -99,7 +99,7 @@ private:
     KeyRanges m_ranges;     ///< ranges that still have to be read
     bool m_isBegun = false; ///< a page of the first range has arrived
     std::optional<KeyRange> m_refused;
-    std::unique_ptr<Listing> m_page;
+    Call<ListedPage> m_page;
     KeyRange m_asked;      ///< of m_page
     QByteArray m_lastName; ///< the subdirectory or key at which the last page ended
     qsizetype m_depth = 0; ///< the next page reaches to the next name that differs in so many bytes of that

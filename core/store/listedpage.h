@@ -14,6 +14,7 @@ struct ListedPage
     qint64 total = 0; ///< keys in the whole range, whatever the query's limit
     bool more = false;
     Position position = {};
+    quint64 clusterId = 0;
 };
 
 /// Lists keys and returns them all at once, so keep the query small. `owner` must not outlive `store`.
@@ -26,15 +27,15 @@ struct ListedPage
         if (alive)
             alive->deleteLater();
     });
-    QObject::connect(listing, &Listing::finished, listing,
-                     [listing, promise](const std::optional<Error> &error) {
-                         listing->deleteLater();
-                         if (error)
-                             promise.finish(*error);
-                         else
-                             promise.finish(ListedPage{std::move(listing->pending()), listing->total(),
-                                                       listing->more(), listing->position()});
-                     });
+    QObject::connect(
+        listing, &Listing::finished, listing, [listing, promise](const std::optional<Error> &error) {
+            listing->deleteLater();
+            if (error)
+                promise.finish(*error);
+            else
+                promise.finish(ListedPage{std::move(listing->pending()), listing->total(), listing->more(),
+                                          listing->position(), listing->clusterId()});
+        });
     return promise.call();
 }
 
