@@ -7,7 +7,6 @@ etcdscope_room(
   demandloader.h
   directoryreader.cpp
   directoryreader.h
-  expiredkeys.h
   expiryreader.cpp
   expiryreader.h
   byterange.h

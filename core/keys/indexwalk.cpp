@@ -391,7 +391,7 @@ void RemoveWalk::removeKey(const Change &change)
     if (change.item->modRevision < record.modRevision)
         return;
     if (change.item->isExpired)
-        m_data.expired.note(change.key.toByteArray(), change.item->modRevision);
+        m_data.expired.insert(change.key.toByteArray(), new qint64(change.item->modRevision));
     if (record.isGoing) {
         record.modRevision = change.item->modRevision;
         noteChanged(open);

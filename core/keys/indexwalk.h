@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/expiredkeys.h"
 #include "core/keys/keychanges.h"
 #include "core/keys/keytree.h"
+
+#include <QCache>
 
 #include <map>
 #include <set>
@@ -64,7 +65,7 @@ struct IndexData
     qint64 unlistedCount = 0;                               ///< in all directories
     std::unordered_set<DirectoryId> unread;                 ///< see KeyIndex::setUnread()
     std::set<std::pair<qint64, QByteArray>> expiries;       ///< of all rows with a time to live
-    ExpiredKeys expired;
+    QCache<QByteArray, qint64> expired{1'000};              ///< the revisions at which keys expired
     // A record without a lease may have one if its revision lies between these two. So a million leases
     // become known in one step.
     qint64 leasesKnownUpTo = 0;

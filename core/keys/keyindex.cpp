@@ -437,7 +437,8 @@ bool KeyIndex::Private::removeSomeIn(QByteArrayView directory, qint64 revision, 
 
 qint64 KeyIndex::expiredAt(const QByteArray &key) const
 {
-    return d->expired.at(key);
+    const qint64 *const revision = d->expired.object(key);
+    return revision ? *revision : 0;
 }
 
 int KeyIndex::purge()
