@@ -174,16 +174,6 @@ std::vector<LockQueue> IndexedLocks::queues() const
     return queues;
 }
 
-Call<LockQueue> IndexedLocks::queue(const QByteArray &name)
-{
-    return all().transform([name](const Result<std::vector<LockQueue>> &queues) -> Result<LockQueue> {
-        if (!queues)
-            return queues.error();
-        const auto found = std::ranges::find(*queues, name, &LockQueue::name);
-        return found == queues->end() ? LockQueue{.name = name, .contenders = {}} : *found;
-    });
-}
-
 std::unique_ptr<LockClaim> IndexedLocks::acquire(const QByteArray &name, const LockOptions &options)
 {
     Q_ASSERT(canJoin(m_recipe));

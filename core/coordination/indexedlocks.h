@@ -29,7 +29,6 @@ public:
 
     [[nodiscard]] LockRecipe recipe() const override { return m_recipe; }
     [[nodiscard]] Call<std::vector<LockQueue>> all() override;
-    [[nodiscard]] Call<LockQueue> queue(const QByteArray &name) override;
     /// Only where canJoin(). remove() is not for LockRecipe::Kubernetes.
     [[nodiscard]] std::unique_ptr<LockClaim> acquire(const QByteArray &name,
                                                      const LockOptions &options) override;

@@ -109,16 +109,6 @@ std::vector<LockQueue> TtlLeaderKeys::queues() const
     return queues;
 }
 
-Call<LockQueue> TtlLeaderKeys::queue(const QByteArray &name)
-{
-    return all().transform([name](const Result<std::vector<LockQueue>> &queues) -> Result<LockQueue> {
-        if (!queues)
-            return queues.error();
-        const auto found = std::ranges::find(*queues, name, &LockQueue::name);
-        return found == queues->end() ? LockQueue{.name = name, .contenders = {}} : *found;
-    });
-}
-
 Call<Position> TtlLeaderKeys::remove(const Contender &contender)
 {
     const Condition stillLeads{

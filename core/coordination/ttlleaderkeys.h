@@ -32,7 +32,6 @@ public:
 
     [[nodiscard]] LockRecipe recipe() const override { return LockRecipe::TtlLeaderKey; }
     [[nodiscard]] Call<std::vector<LockQueue>> all() override;
-    [[nodiscard]] Call<LockQueue> queue(const QByteArray &name) override;
     /// Returns null, because this program cannot join such an election. See canJoin().
     [[nodiscard]] std::unique_ptr<LockClaim> acquire(const QByteArray &, const LockOptions &) override
     {

@@ -125,7 +125,6 @@ public:
     [[nodiscard]] virtual LockRecipe recipe() const = 0;
     /// Returns the queues of all locks that somebody holds or waits for, by name.
     [[nodiscard]] virtual Call<std::vector<LockQueue>> all() = 0;
-    [[nodiscard]] virtual Call<LockQueue> queue(const QByteArray &name) = 0;
     [[nodiscard]] virtual std::unique_ptr<LockClaim> acquire(const QByteArray &name,
                                                              const LockOptions &options) = 0;
     /// Deletes a contender's key if it has not changed since it was read, so that the contender loses its

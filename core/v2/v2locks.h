@@ -24,7 +24,7 @@ public:
     ~V2Locks() override;
 
     [[nodiscard]] Call<std::vector<LockQueue>> all() override;
-    [[nodiscard]] Call<LockQueue> queue(const QByteArray &name) override;
+    [[nodiscard]] Call<LockQueue> queue(const QByteArray &name);
     [[nodiscard]] std::unique_ptr<LockClaim> acquire(const QByteArray &name,
                                                      const LockOptions &options) override;
     [[nodiscard]] Call<Position> remove(const Contender &contender) override;

@@ -327,7 +327,7 @@ print('second', lock.acquire())
     ETCDSCOPE_SOON(claim->ahead() == 1);
     python.pressEnter();
     ETCDSCOPE_SOON(claim->state() == ClaimState::Held &&
-                   awaited(locks->queue("customer1"))->contenders.size() == 2);
+                   awaited(dynamic_cast<V2Locks &>(*locks).queue("customer1"))->contenders.size() == 2);
     QVERIFY(!python.output().contains("second"));
     claim->release();
     QVERIFY(python.says("second True"));
@@ -364,7 +364,7 @@ void TestV2Locks::theBoardFollowsOthers()
 
 void TestV2Locks::elections()
 {
-    Locks &elections = *m_we->locks.candidacies();
+    auto &elections = dynamic_cast<V2Locks &>(*m_we->locks.candidacies());
     const auto first = elections.acquire(m_name, {.timeToLive = std::nullopt, .token = "first"});
     TRY_STATE(first, ClaimState::Held);
     const auto second = elections.acquire(m_name, {.token = "second"});
@@ -388,7 +388,7 @@ void TestV2Locks::elections()
 
 void TestV2Locks::aCandidateTakesOverItsOwnPlace()
 {
-    Locks &elections = *m_we->locks.candidacies();
+    auto &elections = dynamic_cast<V2Locks &>(*m_we->locks.candidacies());
     auto before = elections.acquire(m_name, {.timeToLive = std::nullopt, .token = "me"});
     TRY_STATE(before, ClaimState::Held);
     const QByteArray key = before->key();

@@ -3,6 +3,7 @@
 // Sessions on clusters that have the v2 API, alone or beside v3.
 #include "core/session/v2finder.h"
 #include "core/store/locks.h"
+#include "core/v2/v2locks.h"
 #include "tests/integration/httpfront.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/integration/v2fixture.h"
@@ -374,7 +375,7 @@ void TestV2Session::locksAreRenewedToo()
     const auto watch = locks.watch();
     const QSignalSpy stands(watch.get(), &LockWatch::changed);
     QTRY_VERIFY_WITH_TIMEOUT(claim->ahead() == 1 && !stands.isEmpty(), patience);
-    const auto queue = answerTo(locks.queue("renewed"));
+    const auto queue = answerTo(dynamic_cast<V2Locks &>(locks).queue("renewed"));
     QVERIFY2(queue && *queue, failureOfV2(queue).constData());
 
     relay.freezeConnections();
@@ -449,7 +450,7 @@ void TestV2Session::readOnlyLosesNoLock()
     const auto refused = locks.acquire("another", brief);
     QTRY_COMPARE_WITH_TIMEOUT(refused->state(), LockClaim::State::Failed, patience);
     QCOMPARE(refused->error()->kind, ErrorKind::ReadOnly);
-    const auto queue = answerTo(locks.queue("kept"));
+    const auto queue = answerTo(dynamic_cast<V2Locks &>(locks).queue("kept"));
     QVERIFY2(queue && *queue, failureOfV2(queue).constData());
     const auto broken = answerTo(locks.remove((*queue)->contenders.front())); // the same key, without leave
     QVERIFY(broken && !*broken);

@@ -107,12 +107,6 @@ public:
         return m_prefix == "/_locks" ? LockRecipe::InOrderLock : LockRecipe::InOrderElection;
     }
     void reconnect() override {}
-    [[nodiscard]] Call<LockQueue> queue(const QByteArray &name) override
-    {
-        const auto found = std::ranges::find(queues, name, &LockQueue::name);
-        return answered<LockQueue>(
-            found == queues.end() ? LockQueue{.name = name, .contenders = {}, .position = {}} : *found);
-    }
     [[nodiscard]] std::unique_ptr<LockClaim> acquire(const QByteArray &name,
                                                      const LockOptions &options) override
     {

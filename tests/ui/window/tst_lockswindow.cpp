@@ -205,7 +205,7 @@ void TestLocksWindow::aReadOnlySessionTakesNoLock()
     QTRY_COMPARE_WITH_TIMEOUT(claim->state(), LockClaim::State::Failed, 30'000);
     QCOMPARE(claim->error()->kind, ErrorKind::ReadOnly);
     std::optional<Result<LockQueue>> queue;
-    auto call = locks->queue("forbidden");
+    auto call = dynamic_cast<V2Locks &>(*locks).queue("forbidden");
     call.then(this, [&queue](Result<LockQueue> answer) { queue = std::move(answer); });
     QTRY_VERIFY_WITH_TIMEOUT(queue, 30'000);
     QVERIFY(queue->ok());
