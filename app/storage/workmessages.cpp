@@ -116,7 +116,7 @@ void WorkMessages::connectKeeper(WorkKeeper &keeper)
     if (!keeper.secrets().keepsAll)
         connectSecretSignals(keeper);
     connect(&keeper, &WorkKeeper::restored, this,
-            [this, &keeper] { reportLostWork(m_view, keeper.path(), lostWorkOf(keeper)); });
+            [this, &keeper] { reportLostWork(m_view, keeper.path(), keeper.lostWork()); });
 }
 
 void WorkMessages::reportHistoryNotKept()

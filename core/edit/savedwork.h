@@ -18,8 +18,6 @@
 
 namespace etcdscope {
 
-class WorkKeeper;
-
 /// What the start page shows of a work file. An encrypted file has it in the clear, so it needs no key.
 struct WorkSummary
 {
@@ -95,8 +93,5 @@ struct SavedWork
 /// Collects the work without copying keys or values. Takes about 1 ms at most.
 [[nodiscard]] SavedWork workOf(const DraftStore &drafts, const Journal &journal, const Stage &stage,
                                const TemplateStore &templates);
-
-/// See WorkKeeper::lostWork().
-[[nodiscard]] WithheldWork lostWorkOf(const WorkKeeper &keeper);
 
 } // namespace etcdscope

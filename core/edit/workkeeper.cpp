@@ -576,11 +576,6 @@ void WorkKeeper::take(const Reading &reading)
     emit restored(keys);
 }
 
-WithheldWork lostWorkOf(const WorkKeeper &keeper)
-{
-    return keeper.lostWork();
-}
-
 void WorkKeeper::addOrigin(const WorkOrigin &origin)
 {
     if (!origin.connection.isEmpty())

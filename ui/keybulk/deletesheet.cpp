@@ -303,7 +303,8 @@ void DeleteSheet::showPlan()
     m_undoNote->setWriteSize(m_preview->bytesInJournal());
     m_undoNote->checkValues(plan->hasValues() ? plan->size() : 0,
                             [plan](quint32 i) { return plan->entry(i); });
-    m_whole->setVisible(!m_runner.features().transactions && plan->directories() > 0 && !plan->isFiltered());
+    m_whole->setVisible(!m_keys.store().features().transactions && plan->directories() > 0 &&
+                        !plan->isFiltered());
     m_confirmation->ask(plan->size(),
                         m_selection.only.isDirectory() ? printable(m_selection.only.bytes) : QString());
     if (const QString other = otherRunText(m_runner); !other.isEmpty())
@@ -330,7 +331,7 @@ void DeleteSheet::checkRemoval()
 QString DeleteSheet::factsText() const
 {
     const auto plan = m_preview->plan();
-    const StoreFeatures features = m_runner.features();
+    const StoreFeatures features = m_keys.store().features();
     const QString at = positionText(features, plan->position().value);
     if (m_query.mistake())
         return queryMistakeSentence(m_query);

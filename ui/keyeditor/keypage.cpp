@@ -113,7 +113,7 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     connect(m_showFault, &QAction::triggered, this, [this] { m_editor->goToProblem(); });
     connect(m_messages, &KeyMessages::resolveRequested, this, [this] { emit resolveRequested(false); });
     connect(m_messages, &KeyMessages::overwriteRequested, this, &KeyPage::startOverwrite);
-    connect(m_messages, &KeyMessages::putAsideRequested, this, &KeyPage::putAside);
+    connect(m_messages, &KeyMessages::putAsideRequested, this, &KeyPage::revert);
     connect(m_messages, &KeyMessages::bringBackRequested, this, &KeyPage::bringBack);
     connect(m_messages, &KeyMessages::saveAgainRequested, actions.actionAt(CommandPlace::Save),
             &QAction::trigger);
@@ -546,11 +546,6 @@ void KeyPage::editTimeToLive()
 }
 
 void KeyPage::revert()
-{
-    putAside();
-}
-
-void KeyPage::putAside()
 {
     flush();
     if (!m_key.draft())

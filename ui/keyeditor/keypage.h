@@ -132,7 +132,6 @@ private:
     void review(bool overwrites);
     void confirmSave();
     void askToReplaceStaged(bool isVerbatim);
-    void putAside();
     void bringBack();
     void updateFooter();
     void updateRefusals();

@@ -27,9 +27,6 @@ public:
     /// Creates a preview of an operation. The caller starts it.
     [[nodiscard]] std::unique_ptr<BulkPreview> preview(const BulkScope &scope, BulkKind kind);
 
-    /// The features of the store.
-    [[nodiscard]] StoreFeatures features() const;
-
     [[nodiscard]] Journal &journal() const { return m_journal; }
 
     /// The operation that was started last, or null.

@@ -204,13 +204,13 @@ private slots:
         const QString path = m_work->keeper->path();
 
         openWork();
-        const WithheldWork lost = lostWorkOf(*m_work->keeper);
+        const WithheldWork lost = m_work->keeper->lostWork();
         QCOMPARE(lost.keys, (QByteArrayList{"/copy", "/db/password\xff", "/form"}));
         QCOMPARE(lost.changes, 1);
         QVERIFY(m_work->keeper->origin().otherClusters.isEmpty());
 
         openWork();
-        QVERIFY(lostWorkOf(*m_work->keeper).isEmpty() && !QFile::exists(path));
+        QVERIFY(m_work->keeper->lostWork().isEmpty() && !QFile::exists(path));
     }
 
     void whatIsOnDiskStaysUntilItIsRemoved()
