@@ -40,24 +40,19 @@ void OrderedCreation::answered(const Result<Entry> &result)
 
 void OrderedCreation::look(const Error &loss)
 {
-    ListQuery query;
-    query.range = KeyRange::prefix(m_directory);
-    m_listing = m_store.list(query);
-    connect(m_listing.get(), &Listing::finished, this,
-            [this, loss](const std::optional<Error> &problem) { looked(loss, problem); });
+    m_listing = listPage(m_store, {.range = KeyRange::prefix(m_directory)}, this);
+    m_listing.then(this, [this, loss](const Result<ListedPage> &page) { looked(loss, page); });
 }
 
-void OrderedCreation::looked(const Error &loss, const std::optional<Error> &problem)
+void OrderedCreation::looked(const Error &loss, const Result<ListedPage> &page)
 {
-    Listing *const listing = m_listing.release();
-    listing->deleteLater(); // it speaks here
-    if (problem && m_backoff.pauses() < mostLookPauses) {
+    if (!page && m_backoff.pauses() < mostLookPauses) {
         QTimer::singleShot(m_backoff.next(), this, [this, loss] { look(loss); });
         return;
     }
     WriteOutcome outcome{.kind = WriteOutcome::Kind::Unknown, .key = m_directory, .error = loss};
-    const EntryBatch &found = listing->pending();
-    for (qsizetype i = found.size() - 1; !problem && i >= 0 && !outcome.theirs; --i) {
+    for (qsizetype i = page ? page->entries.size() - 1 : -1; i >= 0 && !outcome.theirs; --i) {
+        const EntryBatch &found = page->entries;
         const bool isNew = m_since.isValid() && found.at(i).createRevision > m_since.value;
         if (isNew && found.at(i).kind == Entry::Kind::Value && found.value(i) == QByteArrayView(m_value))
             outcome.theirs = found.entry(i);

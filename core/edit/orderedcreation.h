@@ -3,11 +3,9 @@
 
 #include "core/base/backoff.h"
 #include "core/edit/writeoutcome.h"
-#include "core/store/keystore.h"
+#include "core/store/listedpage.h"
 
 #include <QObject>
-
-#include <memory>
 
 namespace etcdscope {
 
@@ -32,7 +30,7 @@ signals:
 private:
     void answered(const Result<Entry> &result);
     void look(const Error &loss);
-    void looked(const Error &loss, const std::optional<Error> &problem);
+    void looked(const Error &loss, const Result<ListedPage> &page);
     void end(const WriteOutcome &outcome);
 
     KeyStore &m_store;
@@ -42,7 +40,7 @@ private:
     Position m_since; // the store's position before the creation; invalid = unknown
     Call<ReadResult> m_reading;
     Call<Entry> m_creation;
-    std::unique_ptr<Listing> m_listing;
+    Call<ListedPage> m_listing;
     Backoff m_backoff{1'000, 2'000}; // of looking
 };
 
