@@ -112,19 +112,6 @@ qint64 collectWrites(const Transaction &transaction, bool succeeded, const std::
     return missing;
 }
 
-/// Collects the steps that write, of all branches.
-void collectSteps(const Transaction &transaction, std::vector<Step> &writing)
-{
-    for (const std::vector<Step> *const steps : {&transaction.success, &transaction.failure}) {
-        for (const Step &step : *steps) {
-            if (const auto *const inner = std::get_if<NestedStep>(&step))
-                collectSteps(*inner->transaction, writing);
-            else if (!std::holds_alternative<ReadStep>(step))
-                writing.push_back(step);
-        }
-    }
-}
-
 std::vector<Write> possibleWrites(const std::vector<Step> &steps, const std::vector<Entry> &read)
 {
     std::map<QByteArray, Entry> former;
@@ -152,8 +139,7 @@ std::vector<Write> possibleWrites(const std::vector<Step> &steps, const std::vec
 /// Returns what any branch would write now.
 Call<std::vector<Write>> readPossibleWrites(KeyStore &store, const Transaction &transaction)
 {
-    std::vector<Step> steps;
-    collectSteps(transaction, steps);
+    const std::vector<Step> steps = writingSteps(transaction);
     std::vector<ReadStep> reads;
     std::vector<QByteArray> keys;
     for (const Step &step : steps) {
@@ -221,6 +207,20 @@ Call<TransactionResult> keepAndCommit(KeyStore &store, Journal &journal, const T
 }
 
 } // namespace
+
+std::vector<Step> writingSteps(const Transaction &transaction)
+{
+    std::vector<Step> writing;
+    for (const std::vector<Step> *const steps : {&transaction.success, &transaction.failure}) {
+        for (const Step &step : *steps) {
+            if (const auto *const inner = std::get_if<NestedStep>(&step))
+                std::ranges::move(writingSteps(*inner->transaction), std::back_inserter(writing));
+            else if (!std::holds_alternative<ReadStep>(step))
+                writing.push_back(step);
+        }
+    }
+    return writing;
+}
 
 TransactionFacts factsOf(const Transaction &transaction)
 {

@@ -21,6 +21,8 @@ struct TransactionFacts
 };
 
 [[nodiscard]] TransactionFacts factsOf(const Transaction &transaction);
+/// Returns the puts and deletions of all branches, also of nested transactions.
+[[nodiscard]] std::vector<Step> writingSteps(const Transaction &transaction);
 
 /// A ReadStep of runByHand() returns at most this many keys. StepResult::count tells how many there are.
 constexpr qint64 mostKeysReadByHand = 200;

@@ -7,6 +7,7 @@
 #include "core/edit/guard/writeguard.h"
 #include "core/keys/rangescan.h"
 #include "core/store/readsteps.h"
+#include "core/transactions/handtransaction.h"
 
 #include <QPointer>
 
@@ -18,43 +19,6 @@ namespace {
 
 /// Reading a deleted range stops after this many keys, if the guard already has an effect to confirm.
 constexpr qint64 keysCountedInRange = 1'000;
-
-struct TouchedKeys
-{
-    std::vector<Write> writes; // of single keys, without Write::expected
-    std::vector<KeyRange> deletedRanges;
-
-    void add(const Transaction &transaction)
-    {
-        for (const std::vector<Step> *const steps : {&transaction.success, &transaction.failure}) {
-            for (const Step &step : *steps) {
-                if (const auto *const inner = std::get_if<NestedStep>(&step))
-                    add(*inner->transaction);
-                else if (const auto *const put = std::get_if<PutStep>(&step); put && !put->key.isEmpty())
-                    add(*put);
-                else if (const auto *const removal = std::get_if<RemoveStep>(&step))
-                    add(removal->range);
-            }
-        }
-    }
-
-    void add(const PutStep &put)
-    {
-        writes.push_back({.key = put.key,
-                          .wanted = put.keepValue ? Write::Wanted::Unchanged : Write::Wanted::Value,
-                          .value = put.value,
-                          .lease = put.lease,
-                          .timeToLive = put.timeToLive});
-    }
-
-    void add(const KeyRange &range)
-    {
-        if (range.extent != KeyRange::Extent::Single)
-            deletedRanges.push_back(range);
-        else if (!range.begin.isEmpty())
-            writes.push_back({.key = range.begin, .wanted = Write::Wanted::Gone});
-    }
-};
 
 Call<void> examineKeys(KeyStore &store, const std::vector<Write> &writes,
                        const std::shared_ptr<WriteExaminer> &examiner)
@@ -111,14 +75,26 @@ Call<void> checkTransaction(KeyStore &store, WriteGuard &guard, const Transactio
 {
     if (!guard.hasQuestion() || !transaction.mutates())
         return {};
-    TouchedKeys touched;
-    touched.add(transaction);
     const auto examiner = std::make_shared<WriteExaminer>(guard);
-    std::vector<std::function<Call<void>()>> reads{
-        [&store, writes = touched.writes, examiner] { return examineKeys(store, writes, examiner); }};
-    for (const KeyRange &range : touched.deletedRanges)
-        reads.emplace_back(
-            [&store, &guard, range, examiner] { return examineRange(store, guard, range, examiner); });
+    std::vector<Write> writes; // of single keys, without Write::expected
+    std::vector<std::function<Call<void>()>> reads;
+    for (const Step &step : writingSteps(transaction)) {
+        if (const auto *const put = std::get_if<PutStep>(&step)) {
+            writes.push_back({.key = put->key,
+                              .wanted = put->keepValue ? Write::Wanted::Unchanged : Write::Wanted::Value,
+                              .value = put->value,
+                              .lease = put->lease,
+                              .timeToLive = put->timeToLive});
+        } else if (const KeyRange &range = std::get<RemoveStep>(step).range;
+                   range.extent == KeyRange::Extent::Single) {
+            writes.push_back({.key = range.begin, .wanted = Write::Wanted::Gone});
+        } else {
+            reads.emplace_back(
+                [&store, &guard, range, examiner] { return examineRange(store, guard, range, examiner); });
+        }
+    }
+    std::erase_if(writes, [](const Write &write) { return write.key.isEmpty(); });
+    reads.insert(reads.begin(), [&store, writes, examiner] { return examineKeys(store, writes, examiner); });
     return chained<void>(inSequence(&store, reads), &store, [&store, examiner](const Result<void> &read) {
         if (read)
             return examiner->sampleFoldersAndConfirm(store, {});

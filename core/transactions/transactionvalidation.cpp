@@ -5,6 +5,7 @@
 #include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
 #include "core/store/readsteps.h"
+#include "core/transactions/handtransaction.h"
 
 #include <algorithm>
 #include <iterator>
@@ -66,17 +67,10 @@ bool needsValidation(const KeySpace &keys, const Transaction &transaction)
 std::vector<Write> putsOf(const Transaction &transaction)
 {
     std::vector<Write> writes;
-    for (const std::vector<Step> *const steps : {&transaction.success, &transaction.failure}) {
-        for (const Step &step : *steps) {
-            if (const auto *const nested = std::get_if<NestedStep>(&step))
-                std::ranges::move(putsOf(*nested->transaction), std::back_inserter(writes));
-            else if (const auto *const put = std::get_if<PutStep>(&step);
-                     put && !put->keepValue && !put->isDirectory)
-                writes.push_back({.key = put->key,
-                                  .value = put->value,
-                                  .lease = put->lease,
-                                  .timeToLive = put->timeToLive});
-        }
+    for (const Step &step : writingSteps(transaction)) {
+        if (const auto *const put = std::get_if<PutStep>(&step); put && !put->keepValue && !put->isDirectory)
+            writes.push_back(
+                {.key = put->key, .value = put->value, .lease = put->lease, .timeToLive = put->timeToLive});
     }
     return writes;
 }
