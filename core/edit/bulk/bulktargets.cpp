@@ -29,12 +29,6 @@ bool hasName(const EntryBatch &sorted, QByteArrayView name)
 
 } // namespace
 
-struct BulkTargets::Flight
-{
-    std::vector<quint32> keys;
-    Call<TransactionResult> call;
-};
-
 BulkTargets::BulkTargets(KeyStore &store, std::shared_ptr<const BulkPlan> plan, BulkMapping mapping,
                          QObject *parent)
     : QObject(parent)
@@ -45,8 +39,6 @@ BulkTargets::BulkTargets(KeyStore &store, std::shared_ptr<const BulkPlan> plan, 
     , m_step(store.features())
 {
 }
-
-BulkTargets::~BulkTargets() = default;
 
 void BulkTargets::start()
 {
@@ -84,7 +76,7 @@ void BulkTargets::pump()
     const int most = m_store.features().transactionLimit;
     const size_t atOnce = m_store.linkSpeed().isRemote ? maxRemoteReads : mostReads;
     while (m_flights.size() < atOnce && m_next < m_plan->size()) {
-        auto flight = std::make_unique<Flight>();
+        std::vector<quint32> keys;
         Transaction reading;
         for (int i = 0; i < most && m_next < m_plan->size(); ++i, ++m_next) {
             const QByteArray name = m_mapping.nameFor(*m_plan, m_next);
@@ -103,39 +95,35 @@ void BulkTargets::pump()
                     m_occupied.push_back(m_next);
             } else {
                 reading.success.push_back(ReadStep{.range = KeyRange::single(name), .keysOnly = true});
-                flight->keys.push_back(m_next);
+                keys.push_back(m_next);
             }
             if (!m_step.add(m_writes.at(m_next)) || m_steps == 0)
                 ++m_steps;
         }
-        if (flight->keys.empty()) {
+        if (keys.empty()) {
             // A turn for others, however many there are.
             QMetaObject::invokeMethod(this, &BulkTargets::pump, Qt::QueuedConnection);
             return;
         }
-        Flight *const raw = m_flights.emplace_back(std::move(flight)).get();
-        raw->call = m_store.commit(reading);
-        raw->call.then(this,
-                       [this, raw](Result<TransactionResult> result) { answered(raw, std::move(result)); });
+        m_flights[keys.front()] =
+            m_store.commit(reading).then(this, std::bind_front(&BulkTargets::answered, this, keys));
     }
     if (m_flights.empty())
         end(std::nullopt);
 }
 
-void BulkTargets::answered(Flight *flight, Result<TransactionResult> result)
+void BulkTargets::answered(const std::vector<quint32> &keys, const Result<TransactionResult> &result)
 {
-    const auto it = std::ranges::find_if(m_flights, [&](const auto &held) { return held.get() == flight; });
-    const auto landed = std::move(*it);
-    m_flights.erase(it);
+    m_flights.erase(keys.front());
     if (!result) {
         end(result.error());
         return;
     }
-    for (size_t i = 0; i < landed->keys.size() && i < result->steps.size(); ++i) {
+    for (size_t i = 0; i < keys.size() && i < result->steps.size(); ++i) {
         if (!result->steps[i].entries.empty())
-            m_occupied.push_back(landed->keys[i]);
+            m_occupied.push_back(keys[i]);
     }
-    m_checked += quint32(landed->keys.size());
+    m_checked += quint32(keys.size());
     const QPointer<BulkTargets> alive(this);
     emit progressed();
     if (alive)

@@ -11,6 +11,7 @@
 #include <QObject>
 #include <QSet>
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -30,7 +31,6 @@ class BulkTargets final : public QObject
 public:
     BulkTargets(KeyStore &store, std::shared_ptr<const BulkPlan> plan, BulkMapping mapping,
                 QObject *parent = nullptr);
-    ~BulkTargets() override;
 
     void start();
 
@@ -49,19 +49,17 @@ signals:
     void finished();
 
 private:
-    struct Flight;
-
     [[nodiscard]] KeyRange rangeOfNames() const;
     void pump();
-    void answered(Flight *flight, Result<TransactionResult> result);
+    void answered(const std::vector<quint32> &keys, const Result<TransactionResult> &result);
     void end(const std::optional<Error> &error);
 
     KeyStore &m_store;
     const std::shared_ptr<const BulkPlan> m_plan;
     const BulkMapping m_mapping;
     const CopyWrites m_writes;
-    TransactionRoom m_step; // of the last transaction that is counted
-    std::vector<std::unique_ptr<Flight>> m_flights;
+    TransactionRoom m_step;                               // of the last transaction that is counted
+    std::map<quint32, Call<TransactionResult>> m_flights; // by the number of their first key
     Call<ListedPage> m_listing;
     std::optional<EntryBatch> m_existing; // all keys of rangeOfNames(), if they were listed
     std::vector<quint32> m_occupied;
