@@ -274,16 +274,8 @@ void ValueFinder::found(std::vector<TextStretch> stretches, std::vector<qsizetyp
 /// The first match at or after a position or offset.
 qsizetype ValueFinder::firstFrom(qsizetype here) const
 {
-    qsizetype low = 0;
-    qsizetype high = count();
-    while (low < high) {
-        const qsizetype middle = low + (high - low) / 2;
-        if (startOf(middle) < here)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return m_text ? std::ranges::lower_bound(m_stretches, here, {}, &TextStretch::from) - m_stretches.begin()
+                  : std::ranges::lower_bound(m_offsets, here) - m_offsets.begin();
 }
 
 void ValueFinder::move()
