@@ -5,8 +5,6 @@ etcdscope_room(
   appcompleter.h
   applinks.cpp
   applinks.h
-  changenote.cpp
-  changenote.h
   commandplaces.h
   editorstack.cpp
   editorstack.h
@@ -28,6 +26,8 @@ etcdscope_room(
   keyformat.h
   keymessages.cpp
   keymessages.h
+  keynotes.cpp
+  keynotes.h
   keypage.cpp
   keypage.h
   keypageeditor.cpp
@@ -39,8 +39,6 @@ etcdscope_room(
   leasepanel.h
   locationrow.cpp
   locationrow.h
-  locknote.cpp
-  locknote.h
   newkeypage.cpp
   newkeypage.h
   objectpanel.cpp

@@ -7,7 +7,6 @@
 #include "core/values/valuetext.h"
 #include "ui/keyeditor/appcompleter.h"
 #include "ui/keyeditor/applinks.h"
-#include "ui/keyeditor/changenote.h"
 #include "ui/keyeditor/commandplaces.h"
 #include "ui/keyeditor/editorstack.h"
 #include "ui/keyeditor/filebases.h"
@@ -15,10 +14,10 @@
 #include "ui/keyeditor/keyfooter.h"
 #include "ui/keyeditor/keyformat.h"
 #include "ui/keyeditor/keymessages.h"
+#include "ui/keyeditor/keynotes.h"
 #include "ui/keyeditor/leasenote.h"
 #include "ui/keyeditor/leasepanel.h"
 #include "ui/keyeditor/locationrow.h"
-#include "ui/keyeditor/locknote.h"
 #include "ui/keyeditor/objectpanel.h"
 #include "ui/keyeditor/savesheet.h"
 #include "ui/keyeditor/timetolivepanel.h"
@@ -93,7 +92,8 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
         m_lease = new LeasePanel(link, target, this);
         connect(m_lease, &LeasePanel::written, &key, &OpenKey::reload);
     }
-    m_lock = new LockNote(link.lockObserver(), this);
+    m_locks = link.lockObserver();
+    m_lock = new Remark(QStringLiteral("keyLock"), this);
     m_format = new KeyFormat(key, *m_editor, *actions.actionAt(CommandPlace::ShowTable), this);
     m_links = new AppLinks(key.keys(), this);
     connect(m_links, &AppLinks::appChanged, this,
@@ -189,13 +189,13 @@ void KeyPage::buildLayout(Link &link)
     auto *const stale = new Remark(QStringLiteral("keyStale"), this, Severity::Warning);
     connect(&link.pulse(), &StorePulse::changed, stale,
             [stale, &link] { stale->setText(localReadText(link)); });
-    QList<QWidget *> notes{object,
-                           m_links,
-                           m_lock->bar(),
-                           m_format->bar(),
-                           object->invalidQuantityBar(),
-                           (new ChangeNote(m_key, this))->bar(),
-                           stale->bar()};
+    auto *const change = new Remark(QStringLiteral("keyChange"), this);
+    const auto showChange = [this, change] { updateChangeNote(*change, m_key); };
+    connect(&m_key, &OpenKey::opened, change, showChange);
+    connect(&m_key.keys().stage(), &Stage::changed, change, showChange);
+    QList<QWidget *> notes{
+        object,        m_links,     m_lock->bar(), m_format->bar(), object->invalidQuantityBar(),
+        change->bar(), stale->bar()};
     if (m_leaseNote)
         notes += m_leaseNote->bar();
     for (ExpiryPanel *const expiry : std::initializer_list<ExpiryPanel *>{m_timeToLive, m_lease}) {
@@ -378,7 +378,7 @@ void KeyPage::showFacts()
         m_timeToLive->setEntry(m_key.key(), m_key.current(), m_key.readTime());
     if (m_lease)
         m_lease->setEntry(m_key.key(), m_key.current());
-    m_lock->setEntry(m_key.current());
+    updateLockNote(*m_lock, m_key, m_locks);
     if (m_leaseNote)
         m_leaseNote->setLease(m_key.current() ? m_key.current()->lease.idIfKnown() : 0);
     if (m_key.current())

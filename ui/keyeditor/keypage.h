@@ -25,10 +25,11 @@ class KeyMessages;
 class LeaseNote;
 class LeasePanel;
 class Link;
-class LockNote;
+class LockObserver;
 class MessageBar;
 class OpenKey;
 class OpenTabs;
+class Remark;
 class SaveSheet;
 class TimeToLivePanel;
 class ValueFiles;
@@ -152,7 +153,8 @@ private:
     TimeToLivePanel *m_timeToLive = nullptr; // where keys have one
     LeasePanel *m_lease = nullptr;           // where keys have leases
     LeaseNote *m_leaseNote = nullptr;        // in place of m_lease, in a snapshot
-    LockNote *m_lock = nullptr;
+    const LockObserver *m_locks = nullptr;   // null if the store has no locks
+    Remark *m_lock = nullptr;
     AppLinks *m_links = nullptr;
     MessageBar *m_message;
     KeyMessages *m_messages;

@@ -3,7 +3,6 @@
 
 #include "ui/text/storetext.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/workspace/workspace.h"
 
 #include <utility>
 
@@ -13,7 +12,6 @@ LeaseNote::LeaseNote(Leases &leases, QWidget *parent)
     : Remark(QStringLiteral("keyLease"), parent)
     , m_leases(leases)
 {
-    connect(this, &Remark::linkClicked, this, [this] { Workspace::lead(bar(), ToLease{m_id}); });
 }
 
 void LeaseNote::setLease(qint64 id)
@@ -27,7 +25,7 @@ void LeaseNote::setLease(qint64 id)
         if (lease && lease->exists())
             setText(tr("Lease granted for %1. Snapshots do not store the remaining TTL.")
                         .arg(timeLeftText(lease->granted * 1'000)),
-                    tr("Show Lease"));
+                    tr("Show Lease"), ToLease{m_id});
         else
             setText(tr("Its lease %1 is not in the snapshot.").arg(leaseText(m_id)));
     });

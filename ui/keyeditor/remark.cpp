@@ -2,6 +2,7 @@
 #include "ui/keyeditor/remark.h"
 
 #include "ui/widgets/messagebar.h"
+#include "ui/workspace/workspace.h"
 
 #include <QPushButton>
 
@@ -14,10 +15,16 @@ Remark::Remark(const QString &name, QWidget *page, Severity severity)
 {
     m_bar->setObjectName(name);
     m_bar->setClosable(false);
+    connect(this, &Remark::linkClicked, this, [this] {
+        if (const std::optional<Destination> destination =
+                m_destination) // a copy: going there may replace it
+            Workspace::lead(m_bar, *destination);
+    });
 }
 
-void Remark::setText(const QString &text, const QString &link)
+void Remark::setText(const QString &text, const QString &link, std::optional<Destination> destination)
 {
+    m_destination = std::move(destination);
     if (text.isEmpty())
         return m_bar->dismiss();
     if (!m_bar->isHidden() && m_bar->text() == text)

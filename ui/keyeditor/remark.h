@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/severity.h"
+#include "ui/text/destination.h"
 
 #include <QObject>
 
@@ -24,7 +25,8 @@ public:
 
     [[nodiscard]] MessageBar *bar() const { return m_bar; }
     /// `link` is the button's label. Both are plain text. An empty `text` hides the bar.
-    void setText(const QString &text, const QString &link = {});
+    /// A click emits linkClicked(), and leads to `destination` if there is one.
+    void setText(const QString &text, const QString &link = {}, std::optional<Destination> destination = {});
     /// Applies to the texts that are set from now on.
     void setSeverity(Severity severity) { m_severity = severity; }
 
@@ -34,6 +36,7 @@ signals:
 private:
     MessageBar *m_bar;
     Severity m_severity;
+    std::optional<Destination> m_destination;
 };
 
 } // namespace etcdscope

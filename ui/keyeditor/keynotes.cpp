@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keyeditor/keynotes.h"
+
+#include "core/coordination/lockobserver.h"
+#include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
+#include "core/store/lockrecipe.h"
+#include "ui/keyeditor/remark.h"
+#include "ui/text/keytext.h"
+
+namespace etcdscope {
+
+namespace {
+
+struct LockNote
+{
+    Q_DECLARE_TR_FUNCTIONS(etcdscope::LockNote)
+};
+
+struct ChangeNote
+{
+    Q_DECLARE_TR_FUNCTIONS(etcdscope::ChangeNote)
+};
+
+} // namespace
+
+void updateLockNote(Remark &note, const OpenKey &key, const LockObserver *locks)
+{
+    const std::optional<Entry> &entry = key.current();
+    const QByteArray id = locks != nullptr && entry ? locks->lockOf(*entry) : QByteArray();
+    if (id.isEmpty())
+        return note.setText({});
+    note.setText(
+        hasLeaderKeyName(key.key())
+            ? LockNote::tr("This looks like a leader key. Other programs may depend on it.")
+            : LockNote::tr("This key belongs to a lock or an election. Other programs depend on it."),
+        LockNote::tr("Show in Locks"), ToLock{id});
+}
+
+void updateChangeNote(Remark &note, const OpenKey &key)
+{
+    const Api api = key.keys().store().api();
+    const Stage &stage = key.keys().stage();
+    const SharedChange change = stage.find(key.key());
+    const bool hasConflict = change && stage.isInConflict(*change);
+    note.setSeverity(hasConflict ? Severity::Warning : Severity::Note);
+    if (change) {
+        const Write &write = change->write;
+        const QString text =
+            write.wanted == Write::Wanted::Value
+                ? ChangeNote::tr("Showing your staged value, which is not applied yet.")
+            : write.wanted != Write::Wanted::Gone ? ChangeNote::tr("A TTL change is staged.")
+            : write.partner.isEmpty()
+                ? ChangeNote::tr("This key is staged for deletion.")
+                : ChangeNote::tr("This key is staged to be renamed to %1.").arg(shortName(write.partner));
+        return note.setText(hasConflict ? ChangeNote::tr("%1 The change has a conflict.").arg(text) : text,
+                            ChangeNote::tr("Review"), ToStage{key.key(), api});
+    }
+    quint64 deletion = 0; // the run that the link takes back
+    if (key.state() == OpenKey::State::Absent) {
+        for (const auto &[id, run] : key.keys().journal().runs()) {
+            if (run.size() == 1 && run.at(0).key == key.key())
+                deletion = run.at(0).after || run.takenBack > 0 ? 0 : id;
+        }
+    }
+    note.setText(deletion != 0 ? ChangeNote::tr("You deleted this key.") : QString(), ChangeNote::tr("Undo"),
+                 ToUndo{deletion, api});
+}
+
+} // namespace etcdscope
