@@ -233,7 +233,7 @@ bool isDumpOfKeys(const QString &argument)
            format == ImportFormat::V2Dump;
 }
 
-std::unique_ptr<QObject> startCheck(const QCommandLineParser &parser, Console &console)
+StartedVerb startCheck(const QCommandLineParser &parser, Console &console)
 {
     const QStringList paths = parser.positionalArguments().mid(1);
     const Result<SourceRequest> source = readSourceOptions(
@@ -250,13 +250,11 @@ std::unique_ptr<QObject> startCheck(const QCommandLineParser &parser, Console &c
             "Give a snapshot or an export alone. To check each file as one value, add --files."));
     else if (parser.isSet(u"stdin-name"_s) && !(hasFilesOption && paths.contains(u"-"_s)))
         request = Error::local(CheckRun::tr("--stdin-name needs --files, and - as a PATH."));
-    if (!request) {
-        refuseUsage(console, parser, request.error().detail);
-        return nullptr;
-    }
+    if (!request)
+        return request.error();
     request->isForCheck = true;
     request->stdinName = parser.value(u"stdin-name"_s);
-    return std::make_unique<CheckRun>(parser, std::move(*request), console);
+    return {std::make_unique<CheckRun>(parser, std::move(*request), console)};
 }
 
 } // namespace

@@ -166,7 +166,7 @@ private:
     Call<Console::Reader> m_printing;
 };
 
-std::unique_ptr<QObject> startDiff(const QCommandLineParser &parser, Console &console)
+StartedVerb startDiff(const QCommandLineParser &parser, Console &console)
 {
     const QStringList paths = parser.values(u"against"_s);
     Result<SourceRequest> source = readSourceOptions(parser, QProcessEnvironment::systemEnvironment());
@@ -177,11 +177,9 @@ std::unique_ptr<QObject> startDiff(const QCommandLineParser &parser, Console &co
                                   .arg(u"--name-only"_s, u"--json"_s));
     const Result<KeyInput::Request> against =
         source ? KeyInput::requestFor(paths, false, parser, *source) : source.error();
-    if (!against) {
-        refuseUsage(console, parser, against.error().detail);
-        return nullptr;
-    }
-    return std::make_unique<DiffRun>(parser, *against, std::move(*source), console);
+    if (!against)
+        return against.error();
+    return {std::make_unique<DiffRun>(parser, *against, std::move(*source), console)};
 }
 
 } // namespace

@@ -290,35 +290,29 @@ QString findUsageProblem(const QCommandLineParser &parser)
                              : problem;
 }
 
-std::unique_ptr<QObject> startFind(const QCommandLineParser &parser, Console &console)
+StartedVerb startFind(const QCommandLineParser &parser, Console &console)
 {
-    if (const QString problem = findUsageProblem(parser); !problem.isEmpty()) {
-        refuseUsage(console, parser, problem);
-        return nullptr;
-    }
+    if (const QString problem = findUsageProblem(parser); !problem.isEmpty())
+        return Error::local(problem);
     Query query(queryTextIn(parser, parser.positionalArguments().value(1)));
     if (query.mistake()) {
         console.fail(markedMistake(query));
-        return nullptr;
+        return {nullptr};
     }
     const Result<QList<QuerySubject>> columns =
         parser.isSet(u"fields"_s) ? FindFields::parseFieldNames(parser.values(u"fields"_s).join(u','))
                                   : QList<QuerySubject>();
-    if (!columns) {
-        refuseUsage(console, parser, columns.error().detail);
-        return nullptr;
-    }
+    if (!columns)
+        return columns.error();
     Result<SourceRequest> request = readSourceOptions(parser, QProcessEnvironment::systemEnvironment());
-    if (!request) {
-        refuseUsage(console, parser, request.error().detail);
-        return nullptr;
-    }
+    if (!request)
+        return request.error();
     const FindOutput output = parser.isSet(u"json"_s)    ? FindOutput::Json
                               : parser.isSet(u"count"_s) ? FindOutput::Count
                               : parser.isSet(u"null"_s)  ? FindOutput::Null
                                                          : FindOutput::Lines;
-    return std::make_unique<FindRun>(std::move(query), parser.value(u"kept"_s), output, *columns,
-                                     std::move(*request), console);
+    return {std::make_unique<FindRun>(std::move(query), parser.value(u"kept"_s), output, *columns,
+                                      std::move(*request), console)};
 }
 
 } // namespace

@@ -185,7 +185,7 @@ private:
     bool m_isFound = false;
 };
 
-std::unique_ptr<QObject> startGet(const QCommandLineParser &parser, Console &console)
+StartedVerb startGet(const QCommandLineParser &parser, Console &console)
 {
     const QStringList words = parser.positionalArguments();
     Result<SourceRequest> request = readSourceOptions(parser, QProcessEnvironment::systemEnvironment());
@@ -193,13 +193,11 @@ std::unique_ptr<QObject> startGet(const QCommandLineParser &parser, Console &con
         request = Error::local(GetRun::tr("Give exactly one key. For the keys with a prefix, use find."));
     else if (parser.isSet(u"raw"_s) && (parser.isSet(u"json"_s) || parser.isSet(u"history"_s)))
         request = Error::local(GetRun::tr("--raw cannot be used together with --json or --history."));
-    if (!request) {
-        refuseUsage(console, parser, request.error().detail);
-        return nullptr;
-    }
+    if (!request)
+        return request.error();
     request->prefixes = {fromPrintable(words.last())};
     request->isOneKey = true;
-    return std::make_unique<GetRun>(parser, std::move(*request), console);
+    return {std::make_unique<GetRun>(parser, std::move(*request), console)};
 }
 
 } // namespace

@@ -237,19 +237,15 @@ private:
     Call<Console::Reader> m_printing;
 };
 
-std::unique_ptr<QObject> startManifests(const QCommandLineParser &parser, Console &console)
+StartedVerb startManifests(const QCommandLineParser &parser, Console &console)
 {
     const QStringList names = parser.values(u"namespace"_s);
-    if (names.size() != 1 || names.first().isEmpty() || parser.positionalArguments().size() > 1) {
-        refuseUsage(console, parser, ManifestsRun::tr("Give exactly one namespace, with --namespace NAME."));
-        return nullptr;
-    }
+    if (names.size() != 1 || names.first().isEmpty() || parser.positionalArguments().size() > 1)
+        return Error::local(ManifestsRun::tr("Give exactly one namespace, with --namespace NAME."));
     Result<SourceRequest> request = readSourceOptions(parser, QProcessEnvironment::systemEnvironment());
-    if (!request) {
-        refuseUsage(console, parser, request.error().detail);
-        return nullptr;
-    }
-    return std::make_unique<ManifestsRun>(names.first().toUtf8(), parser, std::move(*request), console);
+    if (!request)
+        return request.error();
+    return {std::make_unique<ManifestsRun>(names.first().toUtf8(), parser, std::move(*request), console)};
 }
 
 } // namespace

@@ -396,16 +396,14 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
     return choice;
 }
 
-std::unique_ptr<QObject> startReport(const QCommandLineParser &parser, Console &console)
+StartedVerb startReport(const QCommandLineParser &parser, Console &console)
 {
     if (parser.isSet(saveSnapshotOption()))
         return startSavingSnapshot(parser, console);
     Result<ReportRun::Choice> choice = readReportChoice(parser);
-    if (!choice) {
-        refuseUsage(console, parser, choice.error().detail);
-        return nullptr;
-    }
-    return std::make_unique<ReportRun>(std::move(*choice), console);
+    if (!choice)
+        return choice.error();
+    return {std::make_unique<ReportRun>(std::move(*choice), console)};
 }
 
 } // namespace

@@ -2,7 +2,6 @@
 #include "app/verbs/reportsaving.h"
 
 #include "app/verbs/console.h"
-#include "app/verbs/verbs.h"
 #include "app/verbs/verbsource.h"
 #include "core/base/filepaths.h"
 #include "core/base/onworker.h"
@@ -126,19 +125,17 @@ QCommandLineOption saveSnapshotOption()
             u"FILE"_s};
 }
 
-std::unique_ptr<QObject> startSavingSnapshot(const QCommandLineParser &parser, Console &console)
+StartedVerb startSavingSnapshot(const QCommandLineParser &parser, Console &console)
 {
     const QString path = pathOfArgument(parser.value(saveSnapshotOption()));
     Result<SourceRequest> request = readSavingOptions(parser, path);
-    if (!request) {
-        refuseUsage(console, parser, request.error().detail);
-        return nullptr;
-    }
+    if (!request)
+        return request.error();
     request->readsKeys = false;
     // --salvage=uncertain saves the certain keys too, because the newest keys would otherwise be missing.
     if (request->choice.keys == RecoveryChoice::Keys::Uncertain)
         request->choice.keys = RecoveryChoice::Keys::Both;
-    return std::make_unique<SavingRun>(std::move(*request), path, console);
+    return {std::make_unique<SavingRun>(std::move(*request), path, console)};
 }
 
 } // namespace etcdscope

@@ -269,17 +269,15 @@ Result<UsageRun::Choice> readUsageChoice(const QCommandLineParser &parser)
     return choice;
 }
 
-std::unique_ptr<QObject> startUsage(const QCommandLineParser &parser, Console &console)
+StartedVerb startUsage(const QCommandLineParser &parser, Console &console)
 {
     Result<UsageRun::Choice> choice = readUsageChoice(parser);
     Result<SourceRequest> request = readSourceOptions(parser, QProcessEnvironment::systemEnvironment());
-    if (!choice || !request) {
-        refuseUsage(console, parser, (choice ? request.error() : choice.error()).detail);
-        return nullptr;
-    }
+    if (!choice || !request)
+        return choice ? request.error() : choice.error();
     request->needsV3 = true;
     request->at.value = choice->output.compactTo; // makes VerbSource check that this revision exists
-    return std::make_unique<UsageRun>(std::move(*choice), std::move(*request), console);
+    return {std::make_unique<UsageRun>(std::move(*choice), std::move(*request), console)};
 }
 
 } // namespace
@@ -296,12 +294,8 @@ Verb usageVerb()
         {u"compact-to"_s,
          UsageRun::tr("Says what a compaction to this revision would free. Nothing is compacted."),
          u"REV"_s}};
-    for (QCommandLineOption option : sourceOptions()) {
-        // --rev, --api and --quorum do not apply. They are only hidden, as readSourceOptions() needs them.
-        if (QStringList{u"rev"_s, u"api"_s, u"quorum"_s}.contains(option.names().constFirst()))
-            option.setFlags(QCommandLineOption::HiddenFromHelp);
-        options += option;
-    }
+    // --rev, --api and --quorum do not apply. They are only hidden, as readSourceOptions() needs them.
+    options += sourceOptions({u"rev"_s, u"api"_s, u"quorum"_s});
     return {.name = u"usage"_s,
             .arguments = {},
             .summary = UsageRun::tr("Prints what fills the database file."),

@@ -187,19 +187,13 @@ int runVerbOrHelp(const QStringList &given, const QString &version)
     }
     const SignalGuard guard;
     Console console;
-    if (!call.isUnderstood) {
-        refuseUsage(console, *call.parser, parsingProblem(*call.parser));
-        return int(ExitStatus::Error);
-    }
-    const std::unique_ptr<QObject> work = call.verb.start(*call.parser, console);
-    return QCoreApplication::exec();
-}
-
-void refuseUsage(Console &console, const QCommandLineParser &parser, const QString &why)
-{
-    console.fail(
-        why + u'\n' +
-        VerbText::tr("Try '%1 %2 --help'.").arg(programName(), parser.positionalArguments().value(0)));
+    const StartedVerb work = call.isUnderstood ? call.verb.start(*call.parser, console)
+                                               : Error::local(parsingProblem(*call.parser));
+    if (work)
+        return QCoreApplication::exec();
+    console.fail(work.error().detail + u'\n' +
+                 VerbText::tr("Try '%1 %2 --help'.").arg(programName(), call.verb.name));
+    return int(ExitStatus::Error);
 }
 
 } // namespace etcdscope

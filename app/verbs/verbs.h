@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/result.h"
+
 #include <QCommandLineOption>
 #include <QList>
 #include <QString>
@@ -15,6 +17,9 @@ namespace etcdscope {
 
 class Console;
 
+/// The running subcommand, or the error whose detail says what is wrong with its arguments.
+using StartedVerb = Result<std::unique_ptr<QObject>>;
+
 /// A subcommand, such as `etcdscope find`. It runs without a window, and never writes to a cluster.
 struct Verb
 {
@@ -25,7 +30,7 @@ struct Verb
     QList<QCommandLineOption> options; ///< without --help
     /// Starts the work, which runs while the returned object lives. It must end with Console::finish() or
     /// Console::fail(). The parser's first positional argument is the name of the subcommand.
-    std::unique_ptr<QObject> (*start)(const QCommandLineParser &parser, Console &console);
+    StartedVerb (*start)(const QCommandLineParser &parser, Console &console);
 };
 
 [[nodiscard]] QString verbsHelp();
@@ -38,8 +43,5 @@ struct ParsedCommandLine;
 /// Runs the subcommand that the arguments name, and returns the exit status. Without one, it prints the
 /// version or lists the subcommands. Requires a QCoreApplication.
 [[nodiscard]] int runVerbOrHelp(const QStringList &given, const QString &version);
-
-/// Ends a subcommand whose arguments are invalid: prints `why` and a hint to use --help.
-void refuseUsage(Console &console, const QCommandLineParser &parser, const QString &why);
 
 } // namespace etcdscope

@@ -242,35 +242,31 @@ QString walUsageProblem(const QCommandLineParser &parser)
     return queryOptionsProblem(parser);
 }
 
-std::unique_ptr<QObject> startWal(const QCommandLineParser &parser, Console &console)
+StartedVerb startWal(const QCommandLineParser &parser, Console &console)
 {
-    if (const QString problem = walUsageProblem(parser); !problem.isEmpty()) {
-        refuseUsage(console, parser, problem);
-        return nullptr;
-    }
+    if (const QString problem = walUsageProblem(parser); !problem.isEmpty())
+        return Error::local(problem);
     RequestFilter filter{.query = Query(queryTextIn(parser, walArguments(parser).value(1))),
                          .group = *requestGroupIn(parser)};
     if (!readIndexOption(parser, u"from-index"_s, filter.firstIndex) ||
-        !readIndexOption(parser, u"to-index"_s, filter.lastIndex) || filter.firstIndex > filter.lastIndex) {
-        refuseUsage(console, parser,
-                    WalRun::tr("--from-index and --to-index need entry indexes, the lower one first."));
-        return nullptr;
-    }
+        !readIndexOption(parser, u"to-index"_s, filter.lastIndex) || filter.firstIndex > filter.lastIndex)
+        return Error::local(
+            WalRun::tr("--from-index and --to-index need entry indexes, the lower one first."));
     if (filter.query.mistake()) {
         console.fail(markedMistake(filter.query));
-        return nullptr;
+        return {nullptr};
     }
     if (parser.isSet(encryptionOption())) {
         const QString path = pathOfArgument(parser.value(encryptionOption()));
         const EncryptionKeys::Reading reading = EncryptionKeys::read(path);
         if (reading.error) {
             console.fail(EncryptionText::fileError(path, *reading.error));
-            return nullptr;
+            return {nullptr};
         }
         filter.rules.setEncryptionKeys(reading.keys);
     }
-    return std::make_unique<WalRun>(pathOfArgument(walArguments(parser).constFirst()), std::move(filter),
-                                    parser.isSet(u"json"_s), console);
+    return {std::make_unique<WalRun>(pathOfArgument(walArguments(parser).constFirst()), std::move(filter),
+                                     parser.isSet(u"json"_s), console)};
 }
 
 } // namespace
