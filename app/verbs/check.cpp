@@ -80,8 +80,7 @@ private:
                 for (const auto &[key, problem] : found.first.rows)
                     text += recordAndFormatProblem(key, checkId(problem.kind), ProblemText::sentence(problem),
                                                    problem.line);
-                m_printing =
-                    printThen(m_console, text, ExitStatus::Warning, [this] { checkNextBatchOfKeys(); });
+                printThen(m_console, text, ExitStatus::Warning, [this] { checkNextBatchOfKeys(); });
             });
         });
     }
@@ -156,7 +155,7 @@ private:
             if (report.lacksNamespaces)
                 printUnlessQuiet(
                     tr("Namespaces could not be read, so the check for missing namespaces was skipped."));
-            m_printing = printThen(m_console, text, ExitStatus::Warning, [this] { finishWithSummary(); });
+            printThen(m_console, text, ExitStatus::Warning, [this] { finishWithSummary(); });
         });
     }
 
@@ -210,7 +209,6 @@ private:
     QSet<QByteArray> m_failed;
     qint64 m_read = 0;
     Call<void> m_working;
-    Call<Console::Reader> m_printing;
     bool m_hasProblems = false;
     bool m_hasEncrypted = false;
 };

@@ -39,19 +39,23 @@ Console::~Console()
     clearProgress();
 }
 
-Call<Console::Reader> Console::write(const QByteArray &bytes)
+void Console::write(const QByteArray &bytes, const std::function<void(Reader)> &proceed)
 {
     const bool isSeen = m_mayReachTerminal && !bytes.isEmpty();
     if (isSeen)
         clearProgress();
     m_isWriting = isSeen;
     m_hasWritten = m_hasWritten || !bytes.isEmpty();
-    return onWorker<Reader>(this, [bytes] { return writeToStandardOutput(bytes); })
-        .transform([this](Result<Reader> reader) {
-            if (std::exchange(m_isWriting, false))
-                m_quiet.start();
-            return reader;
-        });
+    m_writing = onWorker<Reader>(this, [bytes] { return writeToStandardOutput(bytes); });
+    m_writing.then(this, [this, proceed](const Result<Reader> &reader) {
+        if (std::exchange(m_isWriting, false))
+            m_quiet.start();
+        if (reader)
+            proceed(*reader);
+        else
+            fail(QCoreApplication::translate("KeyInput", "The output cannot be written: %1")
+                     .arg(reader.error().detail));
+    });
 }
 
 void Console::printNote(const QString &text)

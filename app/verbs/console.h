@@ -29,9 +29,10 @@ public:
 
     /// Whether standard output is a terminal. If so, control characters in keys must be escaped.
     [[nodiscard]] bool isTerminal() const { return m_isTerminal; }
-    /// Writes to standard output on a worker, and finishes when all is written. Only one call may run at a
-    /// time. With empty `bytes`, it only checks whether the pipe is still open.
-    [[nodiscard]] Call<Reader> write(const QByteArray &bytes);
+    /// Writes to standard output on a worker, and calls `proceed` when all is written. If writing fails, it
+    /// ends the subcommand instead. Only one write may run at a time. With empty `bytes`, it only checks
+    /// whether the pipe is still open.
+    void write(const QByteArray &bytes, const std::function<void(Reader)> &proceed);
 
     /// Writes a line to standard error, unless `text` is empty.
     void printNote(const QString &text);
@@ -59,6 +60,7 @@ private:
     QStringList m_causes;
     QTimer m_redraw;
     QElapsedTimer m_quiet;
+    Call<Reader> m_writing;
     bool m_hasWritten = false;
     bool m_isWriting = false;
     bool m_hasProgressLine = false;

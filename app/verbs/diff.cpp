@@ -107,7 +107,7 @@ private:
                 m_isJson || m_isNameOnly ? text.size() : text.indexOf('\n', text.indexOf('\n') + 1);
             all += text.first(body) + safeLines(m_console, text.sliced(body));
         }
-        m_printing = printThen(m_console, all, ExitStatus::Warning, [this] { readNext(); });
+        printThen(m_console, all, ExitStatus::Warning, [this] { readNext(); });
     }
 
     [[nodiscard]] static QByteArray textOf(const UnequalKey &key, const FormatRules &rules)
@@ -163,7 +163,6 @@ private:
     std::array<std::unique_ptr<KeySource>, 2> m_keys;
     SourceDiff m_diff;
     Call<void> m_working;
-    Call<Console::Reader> m_printing;
 };
 
 StartedVerb startDiff(const QCommandLineParser &parser, Console &console)

@@ -198,16 +198,14 @@ private:
 
     void print(const QByteArray &text, const std::function<void()> &proceed)
     {
-        m_writing = m_console.write(
-            m_output == FindOutput::Json && m_console.isTerminal() ? withEscapedControls(text) : text);
-        m_writing.then(this, [this, proceed](const Result<Console::Reader> &reader) {
-            if (!reader)
-                m_console.fail(tr("The output cannot be written: %1").arg(reader.error().detail));
-            else if (*reader == Console::Reader::Gone && m_matches > 0) // as after `| head`
-                m_console.finish(ExitStatus::Success);
-            else
-                proceed();
-        });
+        const bool isEscaped = m_output == FindOutput::Json && m_console.isTerminal();
+        m_console.write(isEscaped ? withEscapedControls(text) : text,
+                        [this, proceed](Console::Reader reader) {
+                            if (reader == Console::Reader::Gone && m_matches > 0) // as after `| head`
+                                m_console.finish(ExitStatus::Success);
+                            else
+                                proceed();
+                        });
     }
 
     void finishWithNotes()
@@ -256,7 +254,6 @@ private:
     std::optional<FindFields> m_fields;
     Call<SharedPart> m_reading;
     Call<QByteArray> m_formatting;
-    Call<Console::Reader> m_writing;
     qint64 m_matches = 0;
     int m_brokenKeys = 0; // printed keys that contain the output's separator: a line feed or a null byte
     QByteArray m_heldLine;

@@ -52,8 +52,8 @@ private:
                             m_isFound = read->entry && read->entry->kind == Entry::Kind::Value;
                             if (!m_isFound)
                                 return finishWithNotes();
-                            m_printing = printThen(m_console, outputOf(*read->entry), ExitStatus::Success,
-                                                   [this] { finishWithNotes(); });
+                            printThen(m_console, outputOf(*read->entry), ExitStatus::Success,
+                                      [this] { finishWithNotes(); });
                         });
     }
 
@@ -100,7 +100,7 @@ private:
                                  : QString(u"# "_s + title.arg(version.modRevision) + u'\n').toUtf8();
                 text += outputOf(entry == entries->end() ? version : *entry, entry == entries->end());
             }
-            m_printing = printThen(m_console, text, ExitStatus::Success, [this] { printVersions(); });
+            printThen(m_console, text, ExitStatus::Success, [this] { printVersions(); });
         });
     }
 
@@ -181,7 +181,6 @@ private:
     std::vector<Entry> m_versions; // not printed yet, oldest first
     Call<ReadResult> m_reading;
     Call<std::vector<Entry>> m_readingVersions;
-    Call<Console::Reader> m_printing;
     bool m_isFound = false;
 };
 

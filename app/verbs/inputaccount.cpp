@@ -83,8 +83,8 @@ void InputAccount::finishWithSummary(const QString &summary, bool hasFindings)
     const bool isJson = m_options.contains(u"json");
     // Scripts treat each line of stdout as a result, so the summary only goes there with --summary.
     if (m_options.contains(u"summary")) {
-        m_printing = printThen(m_console, isJson ? json() : QByteArray(sentence.toUtf8() + '\n'), status,
-                               [this, status] { m_console.finish(status); });
+        printThen(m_console, isJson ? json() : QByteArray(sentence.toUtf8() + '\n'), status,
+                  [this, status] { m_console.finish(status); });
         return;
     }
     m_console.finish(status); // before the summary, to clear the progress line

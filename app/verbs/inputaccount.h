@@ -73,7 +73,6 @@ private:
     QByteArray m_firstOutside;
     std::map<QByteArray, Omission> m_skipped;
     bool m_needsKey = false;
-    Call<Console::Reader> m_printing;
 };
 
 } // namespace etcdscope

@@ -13,19 +13,13 @@ namespace etcdscope {
 
 using namespace Qt::StringLiterals;
 
-Call<Console::Reader> printThen(Console &console, const QByteArray &bytes, ExitStatus ifClosed,
-                                const std::function<void()> &proceed)
+void printThen(Console &console, const QByteArray &bytes, ExitStatus ifClosed,
+               const std::function<void()> &proceed)
 {
-    return console.write(console.isTerminal() ? withEscapedControls(bytes) : bytes)
-        .then(&console, [=, &console, isEmpty = bytes.isEmpty()](const Result<Console::Reader> &reader) {
-            if (!reader)
-                console.fail(QCoreApplication::translate("KeyInput", "The output cannot be written: %1")
-                                 .arg(reader.error().detail));
-            else if (*reader == Console::Reader::Gone && !isEmpty)
-                console.finish(ifClosed);
-            else
-                proceed();
-        });
+    console.write(console.isTerminal() ? withEscapedControls(bytes) : bytes,
+                  [=, &console, isEmpty = bytes.isEmpty()](Console::Reader reader) {
+                      reader == Console::Reader::Gone && !isEmpty ? console.finish(ifClosed) : proceed();
+                  });
 }
 
 QByteArray safeLines(const Console &console, const QByteArray &text)

@@ -18,8 +18,8 @@ namespace etcdscope {
 
 /// Writes `bytes` to stdout, and then calls `proceed`. For a terminal, they must be UTF-8. If the reader has
 /// closed the pipe, the subcommand ends quietly with the status `ifClosed`.
-[[nodiscard]] Call<Console::Reader> printThen(Console &console, const QByteArray &bytes, ExitStatus ifClosed,
-                                              const std::function<void()> &proceed);
+void printThen(Console &console, const QByteArray &bytes, ExitStatus ifClosed,
+               const std::function<void()> &proceed);
 /// If stdout is a terminal, escapes control characters and invalid UTF-8, but not tabs and line feeds.
 [[nodiscard]] QByteArray safeLines(const Console &console, const QByteArray &text);
 /// Adds the user's app definitions to `rules`, and warns about each broken file. If a file is broken and

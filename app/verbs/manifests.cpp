@@ -184,13 +184,7 @@ private:
 
     void print()
     {
-        m_printing = m_console.write(m_file.text);
-        m_printing.then(this, [this](const Result<Console::Reader> &reader) {
-            if (reader)
-                finishWithSummary();
-            else
-                m_console.fail(tr("The output cannot be written: %1").arg(reader.error().detail));
-        });
+        m_console.write(m_file.text, [this](Console::Reader) { finishWithSummary(); });
     }
 
     void finishWithSummary()
@@ -234,7 +228,6 @@ private:
     Call<SharedPlan> m_planning;
     Call<QBitArray> m_comparing;
     Call<void> m_writing;
-    Call<Console::Reader> m_printing;
 };
 
 StartedVerb startManifests(const QCommandLineParser &parser, Console &console)

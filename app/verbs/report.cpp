@@ -316,13 +316,8 @@ private:
         const ExitStatus status = seriousCount(findings) > 0 ? ExitStatus::Warning : ExitStatus::Success;
         const QByteArray text = m_choice.isJson ? withEscapedControls(reportAsJson(m_facts, findings))
                                                 : markdownOf(reportAsDocument(m_facts, findings)).toUtf8();
-        m_writing = m_console.write(m_choice.snapshots.isEmpty() ? text : text + '\n');
-        m_writing.then(this, [this, status](const Result<Console::Reader> &reader) {
-            if (reader)
-                finishReport(status);
-            else
-                m_console.fail(tr("The output cannot be written: %1").arg(reader.error().detail));
-        });
+        m_console.write(m_choice.snapshots.isEmpty() ? text : text + '\n',
+                        [this, status](Console::Reader) { finishReport(status); });
     }
 
     void finishReport(ExitStatus status)
@@ -346,7 +341,6 @@ private:
     ClusterMonitor *m_monitor = nullptr;   // owned by the session of m_source
     QElapsedTimer m_asking;
     Call<void> m_reading;
-    Call<Console::Reader> m_writing;
 };
 
 Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)

@@ -212,14 +212,8 @@ private:
         }
         const QByteArray text = m_choice.isJson ? usageAsJson(report, m_choice.output)
                                                 : usageAsText(report, m_choice.output).toUtf8();
-        m_writing =
-            m_console.write(m_choice.isJson && m_console.isTerminal() ? withEscapedControls(text) : text);
-        m_writing.then(this, [this](const Result<Console::Reader> &reader) {
-            if (reader)
-                m_console.finish(ExitStatus::Success);
-            else
-                m_console.fail(tr("The output cannot be written: %1").arg(reader.error().detail));
-        });
+        m_console.write(m_choice.isJson && m_console.isTerminal() ? withEscapedControls(text) : text,
+                        [this](Console::Reader) { m_console.finish(ExitStatus::Success); });
     }
 
     Choice m_choice;
@@ -231,7 +225,6 @@ private:
     Call<Metrics> m_metrics;
     Call<std::vector<Member>> m_members;
     Call<void> m_looking;
-    Call<Console::Reader> m_writing;
 };
 
 Result<UsageRun::Choice> readUsageChoice(const QCommandLineParser &parser)

@@ -134,17 +134,13 @@ private:
             m_hasUser = m_hasUser || !line.request.user.isEmpty();
             text += m_isJson ? walJsonLine(line) : walTableLine(line, m_matches);
         }
-        m_writing = m_console.write(m_isJson && m_console.isTerminal() ? withEscapedControls(text) : text);
-        m_writing.then(this, [this](const Result<Console::Reader> &reader) {
-            if (!reader) {
-                m_console.fail(tr("The output cannot be written: %1").arg(reader.error().detail));
-            } else if (*reader == Console::Reader::Gone) { // as after `| head`
-                printFileProblems();
-                m_console.finish(ExitStatus::Success);
-            } else {
-                printNext();
-            }
-        });
+        m_console.write(m_isJson && m_console.isTerminal() ? withEscapedControls(text) : text,
+                        [this](Console::Reader reader) {
+                            if (reader == Console::Reader::Listening)
+                                return printNext();
+                            printFileProblems(); // the pipe is closed, as after `| head`
+                            m_console.finish(ExitStatus::Success);
+                        });
     }
 
     /// Prints notes on damaged or in-use files. Call it after the rows, so that they stay in view.
@@ -207,7 +203,6 @@ private:
     bool m_hasUser = false;
     QTimer m_pipeCheck;
     Call<void> m_searching;
-    Call<Console::Reader> m_writing;
 };
 
 std::optional<RequestGroup> requestGroupIn(const QCommandLineParser &parser)
