@@ -15,7 +15,7 @@ using Keeping = Profile::SecretKeeping;
 
 AuthenticationGroup::AuthenticationGroup(bool isNew, const std::function<void(FormLayout &)> &addFirstRows,
                                          QWidget *parent)
-    : FormGroup(parent)
+    : FormGroup(tr("General"), parent)
     , m_isNew(isNew)
     , m_method(named(new QComboBox(this), "form.method", tr("Sign in with")))
     , m_user(named(new QLineEdit(this), "form.user", tr("User")))
@@ -57,11 +57,6 @@ AuthenticationGroup::AuthenticationGroup(bool isNew, const std::function<void(Fo
     connect(m_keeping, &QComboBox::activated, this, [this] { m_keepingChosen = true; });
     connect(m_keeping, &QComboBox::currentIndexChanged, this, &AuthenticationGroup::edited);
     check();
-}
-
-QString AuthenticationGroup::title() const
-{
-    return tr("General");
 }
 
 void AuthenticationGroup::present(const Profile &profile)
@@ -158,12 +153,6 @@ void AuthenticationGroup::check()
         m_keepingNote->explain(hasCredentialManager ? tr("The Credential Manager is not available.")
                                                     : tr("The keychain is not available."));
     m_keepingNote->setToolTip(plainToolTip(m_keychainProblem));
-}
-
-void AuthenticationGroup::edited()
-{
-    check();
-    emit changed();
 }
 
 } // namespace etcdscope

@@ -22,7 +22,6 @@ public:
     AuthenticationGroup(bool isNew, const std::function<void(FormLayout &)> &addFirstRows,
                         QWidget *parent = nullptr);
 
-    [[nodiscard]] QString title() const override;
     void present(const Profile &profile) override;
     void apply(Profile &profile) const override;
     void applySecrets(ProfileSecrets &secrets) const override;
@@ -35,8 +34,7 @@ public:
     void setKeychainProblem(const QString &problem);
 
 private:
-    void check();
-    void edited();
+    void check() override;
     [[nodiscard]] Profile::SecretKeeping keeping() const;
     [[nodiscard]] bool usesToken() const;
     [[nodiscard]] QString token() const; ///< empty unless usesToken()

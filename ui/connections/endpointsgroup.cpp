@@ -91,7 +91,7 @@ private:
 } // namespace
 
 EndpointsGroup::EndpointsGroup(QWidget *parent)
-    : FormGroup(parent)
+    : FormGroup(tr("DNS and API"), parent)
     , m_layout(new FormLayout(this))
     , m_endpoints(named(new AddressField([this](const ProfileImport &read) { takePasted(read); }, this),
                         "form.endpoints", tr("Address")))
@@ -153,11 +153,6 @@ EndpointsGroup::EndpointsGroup(QWidget *parent)
     for (const QComboBox *choice : {m_srvScheme, m_api, m_redirects})
         connect(choice, &QComboBox::currentIndexChanged, this, &EndpointsGroup::edited);
     check();
-}
-
-QString EndpointsGroup::title() const
-{
-    return tr("DNS and API");
 }
 
 void EndpointsGroup::present(const Profile &profile)
@@ -283,12 +278,6 @@ void EndpointsGroup::takePasted(const ProfileImport &read)
     else
         m_endpointsNote->warn(text);
     m_endpointsNote->setToolTip(plainToolTip(allUnusedText(read, maxUnused)));
-}
-
-void EndpointsGroup::edited()
-{
-    check();
-    emit changed();
 }
 
 } // namespace etcdscope

@@ -22,7 +22,6 @@ class EndpointsGroup final : public FormGroup
 public:
     explicit EndpointsGroup(QWidget *parent = nullptr);
 
-    [[nodiscard]] QString title() const override;
     void present(const Profile &profile) override;
     void apply(Profile &profile) const override;
     [[nodiscard]] QString problem() const override;
@@ -41,8 +40,7 @@ private:
     [[nodiscard]] AddressesWithBasePath typed() const;
     [[nodiscard]] QString pathProblem(const QLineEdit &field) const;
     void takePasted(const ProfileImport &read);
-    void check();
-    void edited();
+    void check() override;
 
     FormLayout *m_layout;
     QPlainTextEdit *m_endpoints;

@@ -20,4 +20,16 @@ std::optional<QString> &placeOf(ProfileSecrets &secrets, SecretKind kind)
     return secrets.password;
 }
 
+FormGroup::FormGroup(QString title, QWidget *parent)
+    : QWidget(parent)
+    , m_title(std::move(title))
+{
+}
+
+void FormGroup::edited()
+{
+    check();
+    emit changed();
+}
+
 } // namespace etcdscope

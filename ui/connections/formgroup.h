@@ -33,9 +33,9 @@ class FormGroup : public QWidget
     Q_DISABLE_COPY_MOVE(FormGroup)
 
 public:
-    using QWidget::QWidget;
+    FormGroup(QString title, QWidget *parent);
 
-    [[nodiscard]] virtual QString title() const = 0;
+    [[nodiscard]] const QString &title() const { return m_title; }
     /// Fills the fields from `profile`. Does not emit changed().
     virtual void present(const Profile &profile) = 0;
     /// Writes the values of the fields to `profile`. Invalid fields write their default.
@@ -52,6 +52,15 @@ public:
 signals:
     /// The user has changed something.
     void changed();
+
+protected:
+    /// Updates the notes, and which fields are shown or enabled.
+    virtual void check() {}
+    /// Calls check(), and emits changed().
+    void edited();
+
+private:
+    const QString m_title;
 };
 
 /// Sets the object name and the accessible name of a control, and returns the control. The accessible name

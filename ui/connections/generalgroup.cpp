@@ -42,7 +42,7 @@ QIcon swatch(const QColor &colour, const QWidget &widget)
 } // namespace
 
 GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidget *parent)
-    : FormGroup(parent)
+    : FormGroup(tr("Start Page"), parent)
     , m_isNew(isNew)
     , m_name(named(new QLineEdit(this), "form.name", tr("Name")))
     , m_folder(named(new QComboBox(this), "form.folder", tr("Folder")))
@@ -126,11 +126,6 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
             emit changed();
         });
     }
-}
-
-QString GeneralGroup::title() const
-{
-    return tr("Start Page");
 }
 
 void GeneralGroup::present(const Profile &profile)

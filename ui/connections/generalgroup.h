@@ -23,7 +23,6 @@ public:
     /// user has set these fields. If `isNew`, choosing another environment does the opposite.
     GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidget *parent = nullptr);
 
-    [[nodiscard]] QString title() const override;
     void present(const Profile &profile) override;
     void apply(Profile &profile) const override;
     void focusFirst() override;

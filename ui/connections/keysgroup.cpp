@@ -12,7 +12,7 @@
 namespace etcdscope {
 
 KeysGroup::KeysGroup(QWidget *parent)
-    : FormGroup(parent)
+    : FormGroup(tr("Keys"), parent)
     , m_prefixes(named(new QPlainTextEdit(this), "form.prefixes", tr("Prefixes")))
     , m_prefixesNote(new FieldNote(m_prefixes))
     , m_separator(named(new QLineEdit(this), "form.separator", tr("Separator")))
@@ -47,11 +47,6 @@ KeysGroup::KeysGroup(QWidget *parent)
     connect(m_separator, &QLineEdit::textChanged, this, &KeysGroup::edited);
     connect(m_loadMode, &QComboBox::currentIndexChanged, this, &KeysGroup::edited);
     check();
-}
-
-QString KeysGroup::title() const
-{
-    return tr("Keys");
 }
 
 void KeysGroup::present(const Profile &profile)
@@ -102,12 +97,6 @@ void KeysGroup::check()
     notes.removeAll(QString());
     m_prefixesNote->explain(notes.join(u'\n'));
     m_separatorNote->complain(problem());
-}
-
-void KeysGroup::edited()
-{
-    check();
-    emit changed();
 }
 
 } // namespace etcdscope

@@ -18,15 +18,13 @@ class KeysGroup final : public FormGroup
 public:
     explicit KeysGroup(QWidget *parent = nullptr);
 
-    [[nodiscard]] QString title() const override;
     void present(const Profile &profile) override;
     void apply(Profile &profile) const override;
     [[nodiscard]] QString problem() const override;
     void focusFirst() override;
 
 private:
-    void check();
-    void edited();
+    void check() override;
 
     QPlainTextEdit *m_prefixes;
     FieldNote *m_prefixesNote;

@@ -27,7 +27,7 @@ QSpinBox *timeField(QWidget *parent)
 } // namespace
 
 NetworkGroup::NetworkGroup(QWidget *parent)
-    : FormGroup(parent)
+    : FormGroup(tr("Network"), parent)
     , m_transport(named(new QComboBox(this), "form.transport", tr("Transport")))
     , m_proxy(named(new QComboBox(this), "form.proxy", tr("Proxy")))
     , m_host(named(new QLineEdit(this), "form.proxyHost", tr("Host")))
@@ -80,11 +80,6 @@ NetworkGroup::NetworkGroup(QWidget *parent)
     for (const QSpinBox *field : {m_port, m_connectTimeout, m_callTimeout})
         connect(field, &QSpinBox::valueChanged, this, &NetworkGroup::edited);
     check();
-}
-
-QString NetworkGroup::title() const
-{
-    return tr("Network");
 }
 
 void NetworkGroup::present(const Profile &profile)
@@ -151,12 +146,6 @@ void NetworkGroup::check()
         field->setVisible(own);
     m_password->setEnabled(own && !m_user->text().trimmed().isEmpty());
     m_proxyNote->complain(problem());
-}
-
-void NetworkGroup::edited()
-{
-    check();
-    emit changed();
 }
 
 } // namespace etcdscope

@@ -19,7 +19,6 @@ class NetworkGroup final : public FormGroup
 public:
     explicit NetworkGroup(QWidget *parent = nullptr);
 
-    [[nodiscard]] QString title() const override;
     void present(const Profile &profile) override;
     void apply(Profile &profile) const override;
     void applySecrets(ProfileSecrets &secrets) const override;
@@ -29,8 +28,7 @@ public:
 
 private:
     [[nodiscard]] bool hasOwnProxy() const;
-    void check();
-    void edited();
+    void check() override;
 
     QComboBox *m_transport;
     QComboBox *m_proxy;

@@ -22,7 +22,7 @@
 namespace etcdscope {
 
 TlsGroup::TlsGroup(QWidget *parent)
-    : FormGroup(parent)
+    : FormGroup(tr("TLS"), parent)
     , m_onSshHost(named(new QCheckBox(tr("Files are on the SSH server"), this), "form.filesOnSshHost",
                         tr("Files are on the SSH server")))
     , m_placeNote(new FieldNote(m_onSshHost))
@@ -96,11 +96,6 @@ TlsGroup::TlsGroup(QWidget *parent)
     });
     showPin();
     showPlace();
-}
-
-QString TlsGroup::title() const
-{
-    return tr("TLS");
 }
 
 void TlsGroup::present(const Profile &profile)

@@ -22,7 +22,6 @@ class TlsGroup final : public FormGroup
 public:
     explicit TlsGroup(QWidget *parent = nullptr);
 
-    [[nodiscard]] QString title() const override;
     void present(const Profile &profile) override;
     void apply(Profile &profile) const override;
     void applySecrets(ProfileSecrets &secrets) const override;

@@ -14,7 +14,7 @@
 namespace etcdscope {
 
 TunnelGroup::TunnelGroup(QWidget *parent)
-    : FormGroup(parent)
+    : FormGroup(tr("Tunnel"), parent)
     , m_layout(new FormLayout(this))
     , m_kind(named(new QComboBox(this), "form.tunnel", tr("Tunnel")))
     , m_kindNote(new FieldNote(m_kind))
@@ -90,11 +90,6 @@ void TunnelGroup::addChoice(Choice &choice, TunnelSettings::Field field, const c
         else
             choice.note->warn(tr("No suggestions. %1", "why").arg(tunnelText(failure)));
     });
-}
-
-QString TunnelGroup::title() const
-{
-    return tr("Tunnel");
 }
 
 void TunnelGroup::present(const Profile &profile)
@@ -173,12 +168,11 @@ void TunnelGroup::hideEvent(QHideEvent *event)
         choice.askedFor.reset(); // the user may log in meanwhile
 }
 
-void TunnelGroup::edited()
+void TunnelGroup::check()
 {
     showKind();
     if (!signalsBlocked()) // present() is no edit by the user
         m_rest.start();
-    emit changed();
 }
 
 void TunnelGroup::showKind()

@@ -23,7 +23,6 @@ class TunnelGroup final : public FormGroup
 public:
     explicit TunnelGroup(QWidget *parent = nullptr);
 
-    [[nodiscard]] QString title() const override;
     void present(const Profile &profile) override;
     void apply(Profile &profile) const override;
     [[nodiscard]] QString problem() const override;
@@ -46,7 +45,7 @@ private:
 
     void addChoice(Choice &choice, TunnelSettings::Field field, const char *name, const QString &label);
     [[nodiscard]] TunnelSettings settings() const;
-    void edited();
+    void check() override;
     void showKind();
     void askKubectl();
     void propose(Choice &choice, const QStringList &names);
