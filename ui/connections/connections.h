@@ -153,8 +153,6 @@ private:
     SecretKeeper &m_secrets;
     QList<ProfileStore::Removed> m_removed;
     QList<QStringList> m_removedFolders;
-    std::vector<Call<SecretKeeper::Kept>> m_keeping;
-    std::vector<Call<std::monostate>> m_keychainCalls;
     /// The remembered answers with which ssh has logged in for sessions without a saved connection, by host.
     QHash<QString, SshAnswerStore::Changes> m_sshLogins;
     SecretRemoval m_removal;

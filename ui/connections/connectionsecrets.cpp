@@ -3,6 +3,7 @@
 // How connections come to their secrets, and where those are kept.
 #include "ui/connections/connections.h"
 
+#include "core/base/chained.h"
 #include "core/profiles/secretstore.h"
 #include "core/session/profilesettings.h"
 #include "ui/connections/profileform.h"
@@ -42,7 +43,6 @@ void Connections::forgetForOthers(const Profile &changed, const ProfileSecrets &
         proceed();
         return;
     }
-    std::erase_if(m_keychainCalls, [](const auto &call) { return !call.isActive(); });
     // Also the one that is not in use: the user may switch to it later.
     const auto left = std::make_shared<int>(0);
     ProfileSecrets typed = secrets;
@@ -50,12 +50,11 @@ void Connections::forgetForOthers(const Profile &changed, const ProfileSecrets &
         if (placeOf(typed, kind))
             continue;
         ++*left;
-        auto call = m_secrets.forget(changed.id, kind, Prompting::Allowed);
-        call.then(this, [proceed, left](const Result<std::monostate> &) {
-            if (--*left == 0)
-                proceed();
-        });
-        m_keychainCalls.push_back(std::move(call));
+        letFinish(m_secrets.forget(changed.id, kind, Prompting::Allowed), this,
+                  [proceed, left](const Result<std::monostate> &) {
+                      if (--*left == 0)
+                          proceed();
+                  });
     }
     if (*left == 0)
         proceed();
@@ -70,19 +69,18 @@ void Connections::keep(const Profile &profile, const ProfileSecrets &secrets,
     else
         m_store.add(profile);
     if (before && before->secretKeeping != profile.secretKeeping) {
-        std::erase_if(m_keeping, [](const auto &call) { return !call.isActive(); });
-        auto call = m_secrets.move(profile, before->secretKeeping);
-        call.then(this, [this, profile, secrets, proceed](const Result<SecretKeeper::Kept> &moved) {
-            if (const auto error = moved ? moved->error : std::optional(moved.error()))
-                emit problemFound(
-                    tr("Some passwords of %1 could not be moved. They are still saved in the old place.",
-                       "a connection")
-                        .arg(profileTitle(profile)),
-                    error->toString());
-            keepTyped(profile, secrets);
-            proceed();
-        });
-        m_keeping.push_back(std::move(call));
+        letFinish(
+            m_secrets.move(profile, before->secretKeeping), this,
+            [this, profile, secrets, proceed](const Result<SecretKeeper::Kept> &moved) {
+                if (const auto error = moved ? moved->error : std::optional(moved.error()))
+                    emit problemFound(
+                        tr("Some passwords of %1 could not be moved. They are still saved in the old place.",
+                           "a connection")
+                            .arg(profileTitle(profile)),
+                        error->toString());
+                keepTyped(profile, secrets);
+                proceed();
+            });
         emit kept(profile.id);
         return;
     }
@@ -113,25 +111,23 @@ void Connections::save(const Profile &profile, const ProfileSecrets &secrets, co
 void Connections::keepSshAnswers(SecretStore &secrets, const QUuid &id,
                                  const SshAnswerStore::Changes &changes, const std::function<void()> &proceed)
 {
-    std::erase_if(m_keychainCalls, [](const auto &call) { return !call.isActive(); });
     auto *const store = new SshAnswerStore(secrets, id, this);
-    auto call = store->saveAnswerChanges(changes);
-    call.then(this, [this, store, proceed](const Result<std::monostate> &changed) {
-        store->deleteLater();
-        if (!changed)
-            emit problemFound(
-                hasCredentialManager
-                    ? tr("The SSH password or passphrase could not be saved in the Credential Manager.")
-                    : tr("The SSH password or passphrase could not be saved in the keychain."),
-                changed.error().toString());
-        proceed();
-    });
-    m_keychainCalls.push_back(std::move(call));
+    letFinish(
+        store->saveAnswerChanges(changes), this,
+        [this, store, proceed](const Result<std::monostate> &changed) {
+            store->deleteLater();
+            if (!changed)
+                emit problemFound(
+                    hasCredentialManager
+                        ? tr("The SSH password or passphrase could not be saved in the Credential Manager.")
+                        : tr("The SSH password or passphrase could not be saved in the keychain."),
+                    changed.error().toString());
+            proceed();
+        });
 }
 
 void Connections::keepTyped(const Profile &profile, const ProfileSecrets &secrets)
 {
-    std::erase_if(m_keeping, [](const auto &call) { return !call.isActive(); });
     if (profile.secretKeeping == Profile::SecretKeeping::AskEachTime)
         return;
     ProfileSecrets typed = secrets;
@@ -140,12 +136,11 @@ void Connections::keepTyped(const Profile &profile, const ProfileSecrets &secret
         const auto &secret = placeOf(typed, kind);
         if (!secret)
             continue;
-        auto call = m_secrets.keep(profile, kind, *secret);
-        call.then(this, [this, kind](const Result<SecretKeeper::Kept> &kept) {
-            if (const auto error = kept ? kept->error : std::optional(kept.error()))
-                emit problemFound(unsavedSecretText(kind), error->toString());
-        });
-        m_keeping.push_back(std::move(call));
+        letFinish(m_secrets.keep(profile, kind, *secret), this,
+                  [this, kind](const Result<SecretKeeper::Kept> &kept) {
+                      if (const auto error = kept ? kept->error : std::optional(kept.error()))
+                          emit problemFound(unsavedSecretText(kind), error->toString());
+                  });
     }
 }
 
@@ -296,11 +291,12 @@ void Connections::lookForKeychain(const Profile &profile, QObject *context,
 {
     Profile asked = profile;
     asked.secretKeeping = Profile::SecretKeeping::Keychain;
-    auto look = std::make_shared<Call<SecretKeeper::Found>>(m_secrets.find(asked, SecretKind::Password));
-    look->then(context, [proceed, look](const Result<SecretKeeper::Found> &found) {
-        // A locked keychain is no problem: it prompts when a secret is saved.
-        proceed(found && found->error && !needsUnlock(*found->error) ? found->error->detail : QString());
-    });
+    letFinish(m_secrets.find(asked, SecretKind::Password), context,
+              [proceed](const Result<SecretKeeper::Found> &found) {
+                  // A locked keychain is no problem: it prompts when a secret is saved.
+                  proceed(found && found->error && !needsUnlock(*found->error) ? found->error->detail
+                                                                               : QString());
+              });
 }
 
 } // namespace etcdscope
