@@ -111,8 +111,6 @@ signals:
     void noted(const QString &text);
 
 private:
-    using Answered = std::function<void(const SecretDialog &)>;
-
     void tellOfOthers(const QList<QUuid> &contested);
     ProfileForm *showForm(const Profile &profile, bool isNew, QWidget *window, const WithSecrets &done = {});
     /// Deletes the saved password and token if the changed connection would send them to another address, so
@@ -131,9 +129,6 @@ private:
     /// For SecretDialog::Purpose::TestOfForm, `window` is the form.
     void inquire(const Profile &profile, const ProfileSecrets &typed, SecretDialog::Purpose purpose,
                  QWidget *window, const WithSecrets &proceed);
-    /// Shows the question. If the connection is saved, first finds out whether there is a keychain.
-    void ask(const Profile &profile, const SecretDialog::Question &question, QWidget *window,
-             const std::function<void(SecretDialog &)> &prepare, const Answered &answered);
     /// Calls `proceed` with the reason why there is no keychain; empty = there is one.
     void lookForKeychain(const Profile &profile, QObject *context,
                          const std::function<void(const QString &)> &proceed);

@@ -199,26 +199,21 @@ void Connections::askPassword(const SessionSettings &settings, QWidget *window,
     Profile profile = m_store.profile(settings.profile).value_or(profileOf(settings));
     profile.user = settings.login.user;
     profile.usesToken = !settings.login.token.isEmpty();
+    const auto [offered, note] = offeredLogin(settings);
     SecretDialog::Question question{.purpose = SecretDialog::Purpose::SignIn,
                                     .kinds = {SecretKind::Password, SecretKind::Token},
-                                    .asksUser = true};
-    const auto [offered, note] = offeredLogin(settings);
-    question.offeredToken = offered.token;
-    if (!offered.user.isEmpty())
-        question.remark = note;
-    ask(
-        profile, question, window,
-        [known = offered, user = profile.user](SecretDialog &sheet) {
-            sheet.setUser(user.isEmpty() ? known.user : user);
-            if (!known.user.isEmpty())
-                sheet.setSecret(SecretKind::Password, known.password);
-        },
-        [this, id = settings.profile, entered](const SecretDialog &sheet) {
-            const Login login = sheet.login();
+                                    .isKept = m_store.profile(profile.id).has_value(),
+                                    .remark = offered.user.isEmpty() ? QString() : note,
+                                    .offered = offered};
+    auto show = [=, this, id = settings.profile](const QString &keychainProblem) mutable {
+        question.keychainProblem = keychainProblem;
+        auto *const sheet = new SecretDialog(profile, question, window);
+        connect(sheet, &QDialog::accepted, this, [this, id, sheet, entered] {
+            const Login login = sheet->login();
             if (auto kept = m_store.profile(id)) {
                 kept->user = login.user;
                 kept->usesToken = !login.token.isEmpty();
-                kept->secretKeeping = sheet.keeping();
+                kept->secretKeeping = sheet->keeping();
                 ProfileSecrets typed;
                 if (kept->usesToken)
                     typed.token = login.token;
@@ -228,6 +223,9 @@ void Connections::askPassword(const SessionSettings &settings, QWidget *window,
             }
             entered(login);
         });
+        sheet->open();
+    };
+    question.isKept ? lookForKeychain(profile, window, show) : show({});
 }
 
 std::shared_ptr<SshAnswerer> Connections::sshAnswerer(const SessionSettings &settings, QWidget *window,
@@ -263,27 +261,6 @@ std::shared_ptr<SshAnswerer> Connections::sshAnswerer(const SessionSettings &set
                 });
     }
     return inquiry;
-}
-
-void Connections::ask(const Profile &profile, const SecretDialog::Question &question, QWidget *window,
-                      const std::function<void(SecretDialog &)> &prepare, const Answered &answered)
-{
-    const auto show = [=, this](const SecretDialog::Question &whole) {
-        auto *sheet = new SecretDialog(profile, whole, window);
-        prepare(*sheet);
-        connect(sheet, &QDialog::accepted, this, [sheet, answered] { answered(*sheet); });
-        sheet->open();
-    };
-    SecretDialog::Question whole = question;
-    whole.isKept = m_store.profile(profile.id).has_value();
-    if (!whole.isKept) {
-        show(whole);
-        return;
-    }
-    lookForKeychain(profile, window, [whole, show](const QString &problem) mutable {
-        whole.keychainProblem = problem;
-        show(whole);
-    });
 }
 
 void Connections::lookForKeychain(const Profile &profile, QObject *context,

@@ -84,7 +84,6 @@ SecretDialog::SecretDialog(const Profile &profile, const Question &question, QWi
     : QDialog(parent)
     , m_question(question)
     , m_tls(profile.tls)
-    , m_knownUser(profile.user)
     , m_layout(new QVBoxLayout(this))
     , m_keeping(named(new QComboBox(this), "secrets.keeping", tr("Save")))
     , m_note(new FieldNote(m_keeping))
@@ -99,10 +98,8 @@ SecretDialog::SecretDialog(const Profile &profile, const Question &question, QWi
     addButtons();
     explain();
     setMinimumWidth(fontMetrics().averageCharWidth() * 64);
-    if (m_user && usesToken())
-        field(SecretKind::Token)->setFocus();
-    else if (m_user)
-        m_user->setFocus();
+    if (m_user && m_user->text().isEmpty())
+        (usesToken() ? field(SecretKind::Token) : m_user)->setFocus();
     else if (!m_fields.isEmpty())
         m_fields.first().second->setFocus();
 }
@@ -141,15 +138,14 @@ void SecretDialog::addFields(const Profile &profile)
         if (m_method && field != m_method)
             m_rowsOfMethod += {{label, isOfToken}, {field, isOfToken}};
     };
-    if (m_question.asksUser && m_question.kinds.contains(SecretKind::Token)) {
+    if (m_question.purpose == Purpose::SignIn) {
         m_method = named(new QComboBox(this), "secrets.method", tr("Sign in with"));
         m_method->addItems({tr("User and password"), tr("Token")});
-        m_method->setCurrentIndex(profile.usesToken || !m_question.offeredToken.isEmpty() ? 1 : 0);
+        m_method->setCurrentIndex(profile.usesToken || !m_question.offered.token.isEmpty() ? 1 : 0);
         connect(m_method, &QComboBox::currentIndexChanged, this, &SecretDialog::explain);
         add(m_method);
-    }
-    if (m_question.asksUser) {
         m_user = named(new QLineEdit(this), "secrets.user", tr("User"));
+        m_user->setText(profile.user.isEmpty() ? m_question.offered.user : profile.user);
         connect(m_user, &QLineEdit::textChanged, this, &SecretDialog::explain);
         add(m_user);
     }
@@ -159,8 +155,10 @@ void SecretDialog::addFields(const Profile &profile)
         auto *field = named(new QLineEdit(this), nameOf(kind), label);
         makePasswordField(*field);
         add(field, kind == SecretKind::Token);
+        if (kind == SecretKind::Password)
+            field->setText(m_question.offered.password);
         if (kind == SecretKind::Token) {
-            field->setText(m_question.offeredToken);
+            field->setText(m_question.offered.token);
             m_tokenNote = new FieldNote(field);
             m_layout->addWidget(m_tokenNote);
             connect(field, &QLineEdit::textChanged, this, &SecretDialog::explain);
@@ -241,11 +239,6 @@ Keeping SecretDialog::keeping() const
     return Keeping(m_keeping->currentData().toInt());
 }
 
-QString SecretDialog::user() const
-{
-    return m_user ? m_user->text().trimmed() : m_knownUser;
-}
-
 QLineEdit *SecretDialog::field(SecretKind kind) const
 {
     for (const auto &[of, field] : m_fields) {
@@ -266,7 +259,7 @@ Login SecretDialog::login() const
 {
     if (usesToken())
         return {.user = {}, .password = {}, .token = secret(SecretKind::Token)};
-    return {.user = user(), .password = secret(SecretKind::Password)};
+    return {.user = m_user->text().trimmed(), .password = secret(SecretKind::Password)};
 }
 
 bool SecretDialog::usesToken() const
@@ -274,32 +267,17 @@ bool SecretDialog::usesToken() const
     return m_method ? m_method->currentIndex() == 1 : m_tokenNote != nullptr;
 }
 
-void SecretDialog::setUser(const QString &user)
-{
-    if (!m_user)
-        return;
-    m_user->setText(user);
-    if (!user.isEmpty() && !m_fields.isEmpty())
-        m_fields.first().second->setFocus();
-}
-
-void SecretDialog::setSecret(SecretKind kind, const QString &secret)
-{
-    if (QLineEdit *typed = field(kind))
-        typed->setText(secret);
-}
-
 void SecretDialog::explain()
 {
     for (const auto &[row, isOfToken] : std::as_const(m_rowsOfMethod))
         row->setVisible(isOfToken == usesToken());
     const QString token = usesToken() ? secret(SecretKind::Token) : QString();
-    if (!token.isEmpty() && token == cleanToken(m_question.offeredToken) && isToken(token))
+    if (!token.isEmpty() && token == cleanToken(m_question.offered.token) && isToken(token))
         m_tokenNote->explain(
             tr("The token comes from ETCDCTL_AUTH_JWT_TOKEN. It is only sent to the cluster above."));
     else if (m_tokenNote)
         describeToken(*m_tokenNote, token);
-    m_proceed->setEnabled(usesToken() ? isToken(token) : !m_user || !user().isEmpty());
+    m_proceed->setEnabled(usesToken() ? isToken(token) : !m_user || !m_user->text().trimmed().isEmpty());
     const QString &problem = m_question.keychainProblem;
     if (m_question.purpose == Purpose::TestOfForm)
         m_note->explain(tr("Saved together with the connection."));

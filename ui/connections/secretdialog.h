@@ -30,30 +30,25 @@ public:
         Open,
         Test,
         TestOfForm, ///< to test a connection in its open form, which gets what the user types
-        SignIn,     ///< for an existing session
+        SignIn,     ///< for an existing session; also asks for the user, and whether to use a token
     };
 
     struct Question
     {
         Purpose purpose = Purpose::Open;
         QList<SecretKind> kinds;
-        bool asksUser = false;        ///< also ask for the user name; the user chooses password or token
         bool isKept = true;           ///< the connection is saved, so its secrets can be stored
         QString keychainProblem = {}; ///< why there is no keychain, if known
         QString remark = {};          ///< a further message for the user
-        QString offeredToken = {};    ///< from the environment; fills the field of the token
+        Login offered = {};           ///< from the environment; fills the fields
     };
 
     SecretDialog(const Profile &profile, const Question &question, QWidget *parent = nullptr);
 
     [[nodiscard]] Profile::SecretKeeping keeping() const;
-    [[nodiscard]] QString user() const; ///< if not asked for, the user of the profile
     [[nodiscard]] QString secret(SecretKind kind) const;
-    /// User and password, or else the token.
+    /// User and password, or else the token. Only for Purpose::SignIn.
     [[nodiscard]] Login login() const;
-
-    void setUser(const QString &user);
-    void setSecret(SecretKind kind, const QString &secret);
 
 public slots:
     void accept() override;
@@ -69,7 +64,6 @@ private:
 
     const Question m_question;
     const TlsSettings m_tls;
-    const QString m_knownUser;
     QVBoxLayout *m_layout;
     QComboBox *m_method = nullptr;
     QList<std::pair<QWidget *, bool>> m_rowsOfMethod; // true = shown for a token, false = for a password

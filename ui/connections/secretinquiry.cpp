@@ -81,6 +81,7 @@ void SecretInquiry::ask()
         emit missed();
         return;
     }
+    const QString token = m_profile.isFromOthers ? QString() : m_keeper.environmentToken();
     auto *sheet =
         new SecretDialog(m_profile,
                          {.purpose = m_purpose,
@@ -88,7 +89,7 @@ void SecretInquiry::ask()
                           .isKept = m_purpose != SecretDialog::Purpose::TestOfForm && !m_profile.id.isNull(),
                           .keychainProblem = m_keychainProblem,
                           .remark = m_remark,
-                          .offeredToken = m_profile.isFromOthers ? QString() : m_keeper.environmentToken()},
+                          .offered = {.user = {}, .password = {}, .token = token}},
                          m_window);
     connect(sheet, &QDialog::accepted, this, [this, sheet] {
         ProfileSecrets typed;
