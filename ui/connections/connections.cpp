@@ -85,12 +85,13 @@ void Connections::prepare(const QUuid &id, const ProfileSecrets &known, QWidget 
 
 void Connections::prepareUnasked(const Profile &profile,
                                  const std::function<void(const SessionSettings &)> &proceed,
-                                 const std::function<void()> &needsUser)
+                                 const std::function<void()> &needsUser,
+                                 const std::function<void(const QString &)> &refuse)
 {
     auto *inquiry = new SecretInquiry(m_secrets, profile, {}, SecretDialog::Purpose::Open, true, nullptr);
     inquiry->setParent(this);
     connect(inquiry, &SecretInquiry::found, this,
-            [this, profile, proceed](const ProfileSecrets &secrets) { resolve(profile, secrets, proceed); });
+            [=, this](const ProfileSecrets &secrets) { resolve(profile, secrets, proceed, refuse); });
     connect(inquiry, &SecretInquiry::missed, this, needsUser);
     inquiry->start();
 }
@@ -139,16 +140,9 @@ void Connections::prepareQuietly(const Profile &profile,
     Profile inMemory = profile;
     if (profile.secretKeeping == Profile::SecretKeeping::Keychain)
         inMemory.secretKeeping = Profile::SecretKeeping::ThisRun;
-    auto *inquiry = new SecretInquiry(m_secrets, inMemory, {}, SecretDialog::Purpose::Open, true, nullptr);
-    inquiry->setParent(this);
-    connect(inquiry, &SecretInquiry::found, this,
-            [this, profile, proceed, refuse](const ProfileSecrets &secrets) {
-                resolve(profile, secrets, proceed, refuse);
-            });
-    connect(inquiry, &SecretInquiry::missed, this, [refuse, usesToken = profile.usesToken] {
-        refuse(usesToken ? tr("it needs a token") : tr("it needs a password"));
-    });
-    inquiry->start();
+    const QString why = profile.usesToken ? tr("it needs a token") : tr("it needs a password");
+    prepareUnasked(
+        inMemory, proceed, [refuse, why] { refuse(why); }, refuse);
 }
 
 ProfileForm *Connections::create(const Profile &filled, QWidget *window, const WithSecrets &saved)

@@ -45,9 +45,10 @@ public:
     /// Does nothing when there is no such connection.
     void open(const QUuid &id, QWidget *window);
     /// Like prepare(), if the user has not asked for the connection just now: calls `needsUser` instead of
-    /// showing a dialog or letting the keychain prompt.
+    /// showing a dialog or letting the keychain prompt. For `refuse`, see resolve().
     void prepareUnasked(const Profile &profile, const std::function<void(const SessionSettings &)> &proceed,
-                        const std::function<void()> &needsUser);
+                        const std::function<void()> &needsUser,
+                        const std::function<void(const QString &)> &refuse = {});
     /// Like open(), for a session that exists already. Secrets in `known` are used and not looked up. At the
     /// end `proceed` is called instead of emitting a signal; it is never called if the user cancels.
     void prepare(const QUuid &id, const ProfileSecrets &known, QWidget *window,
