@@ -67,6 +67,22 @@ struct ProfileTreeModel::Node
     int row = 0;
     int connections = 0; // in it and below
 
+    Node &addChild()
+    {
+        Node &child = *children.emplace_back(std::make_unique<Node>());
+        child.parent = this;
+        child.row = int(children.size()) - 1;
+        return child;
+    }
+    /// The first node below this one that passes `test`, in the order of the list; null if there is none.
+    [[nodiscard]] const Node *find(const std::function<bool(const Node &)> &test) const
+    {
+        for (const auto &child : children) {
+            if (const Node *const found = test(*child) ? child.get() : child->find(test))
+                return found;
+        }
+        return nullptr;
+    }
     [[nodiscard]] bool isFolder() const { return !folder.isEmpty(); }
     [[nodiscard]] QString title() const
     {
@@ -138,16 +154,14 @@ ProfileTreeModel::Node &ProfileTreeModel::folderNode(const QStringList &folder)
         above.children, [&](const auto &node) { return !node->profile && node->folder == folder; });
     if (found != above.children.end())
         return **found;
-    auto node = std::make_unique<Node>();
-    node->parent = &above;
-    node->folder = folder;
-    return *above.children.emplace_back(std::move(node));
+    Node &node = above.addChild();
+    node.folder = folder;
+    return node;
 }
 
 void ProfileTreeModel::build()
 {
     m_root = std::make_unique<Node>();
-    m_shown = 0;
     if (m_words.isEmpty()) {
         for (const QStringList &folder : std::as_const(m_folders))
             folderNode(folder);
@@ -156,13 +170,9 @@ void ProfileTreeModel::build()
         if (!matches(searchedTexts(profile)))
             continue;
         Node &above = folderNode(profile.folder);
-        auto node = std::make_unique<Node>();
-        node->parent = &above;
-        node->profile = &profile;
-        above.children.push_back(std::move(node));
+        above.addChild().profile = &profile;
         for (Node *around = &above; around; around = around->parent)
             ++around->connections;
-        ++m_shown;
     }
     const std::function<void(Node &)> arrange = [&arrange](Node &node) {
         std::ranges::stable_sort(node.children, [](const auto &one, const auto &other) {
@@ -183,21 +193,15 @@ void ProfileTreeModel::build()
 
 void ProfileTreeModel::addGroup(const QString &title, bool ofAddresses)
 {
-    auto group = std::make_unique<Node>();
-    group->parent = m_root.get();
-    group->group = title;
-    group->row = int(m_root->children.size());
+    Node &group = m_root->addChild();
+    group.group = title;
     for (const RecentItem &item : std::as_const(m_recent)) {
-        if ((item.kind == RecentItem::Kind::Address) != ofAddresses || !matches({item.title}))
-            continue;
-        auto node = std::make_unique<Node>();
-        node->parent = group.get();
-        node->recent = &item;
-        node->row = group->connections++;
-        group->children.push_back(std::move(node));
+        if ((item.kind == RecentItem::Kind::Address) == ofAddresses && matches({item.title}))
+            group.addChild().recent = &item;
     }
-    if (!group->children.empty())
-        m_root->children.push_back(std::move(group));
+    group.connections = int(group.children.size());
+    if (group.children.empty())
+        m_root->children.pop_back();
 }
 
 bool ProfileTreeModel::matches(const QStringList &texts) const
@@ -218,20 +222,14 @@ QModelIndex ProfileTreeModel::bestMatch() const
             return 1;
         return title.contains(typed, Qt::CaseInsensitive) ? 2 : 3;
     };
-    const Node *best = nullptr;
-    int bestRank = 4;
-    const std::function<void(const Node &)> look = [&](const Node &node) {
-        if (node.profile || node.recent) {
-            if (const int found = rank(node.title()); found < bestRank) {
-                best = &node;
-                bestRank = found;
-            }
-        }
-        for (const auto &child : node.children)
-            look(*child);
-    };
-    look(*m_root);
-    return indexFor(best);
+    for (int wanted = 0; wanted <= 3; ++wanted) {
+        const auto hasRank = [&](const Node &node) {
+            return (node.profile || node.recent) && rank(node.title()) == wanted;
+        };
+        if (const Node *const best = m_root->find(hasRank))
+            return indexFor(best);
+    }
+    return {};
 }
 
 const ProfileTreeModel::Node *ProfileTreeModel::nodeAt(const QModelIndex &index) const
@@ -274,13 +272,7 @@ QString ProfileTreeModel::idAt(const QModelIndex &index) const
 
 QModelIndex ProfileTreeModel::indexOfRecent(const QString &id) const
 {
-    for (const auto &group : m_root->children) {
-        for (const auto &node : group->children) {
-            if (node->recent && node->recent->id == id)
-                return indexFor(node.get());
-        }
-    }
-    return {};
+    return indexFor(m_root->find([&id](const Node &node) { return node.recent && node.recent->id == id; }));
 }
 
 std::optional<QStringList> ProfileTreeModel::folderAt(const QModelIndex &index) const
@@ -298,31 +290,13 @@ QStringList ProfileTreeModel::folderAround(const QModelIndex &index) const
 
 QModelIndex ProfileTreeModel::indexOf(const QUuid &id) const
 {
-    const auto found = std::find_if(m_profiles.cbegin(), m_profiles.cend(),
-                                    [&id](const Profile &profile) { return profile.id == id; });
-    if (found == m_profiles.cend())
-        return {};
-    const QModelIndex above = indexOfFolder(found->folder);
-    for (int row = 0; row < rowCount(above); ++row) {
-        const QModelIndex child = index(row, 0, above);
-        if (profileAt(child) == &*found)
-            return child;
-    }
-    return {};
+    return indexFor(m_root->find([&id](const Node &node) { return node.profile && node.profile->id == id; }));
 }
 
 QModelIndex ProfileTreeModel::indexOfFolder(const QStringList &folder) const
 {
-    const Node *node = m_root.get();
-    for (qsizetype depth = 1; depth <= folder.size(); ++depth) {
-        const auto child = std::ranges::find_if(node->children, [&](const auto &candidate) {
-            return !candidate->profile && candidate->folder == folder.mid(0, depth);
-        });
-        if (child == node->children.end())
-            return {};
-        node = child->get();
-    }
-    return indexFor(node);
+    return indexFor(
+        m_root->find([&folder](const Node &node) { return node.isFolder() && node.folder == folder; }));
 }
 
 QModelIndex ProfileTreeModel::index(int row, int column, const QModelIndex &parent) const

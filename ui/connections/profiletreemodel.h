@@ -41,8 +41,6 @@ public:
     void setFilter(const QString &filter);
     [[nodiscard]] bool isFiltered() const { return !m_words.isEmpty(); }
 
-    /// The number of connections that are shown.
-    [[nodiscard]] int shownCount() const { return m_shown; }
     /// Returns the row that matches the filter best: a name equal to it, then one that begins with it, then
     /// one that contains it. Without a filter, returns the first connection.
     [[nodiscard]] QModelIndex bestMatch() const;
@@ -109,7 +107,6 @@ private:
     QHash<QString, RowStatus> m_statuses;
     QStringList m_words;
     std::unique_ptr<Node> m_root;
-    int m_shown = 0;
 };
 
 } // namespace etcdscope

@@ -140,12 +140,12 @@ void TestConnectionsPage::typingFindsAndEnterOpens()
     QTest::keyClick(tree(), 'p');
     QCOMPARE(typed.value(0).value(0).toString(), u"p"_s);
     m_page->filter(u"pay"_s);
-    QCOMPARE(model()->shownCount(), 1);
+    QCOMPARE(model()->countAt({}), 1);
     QTest::keyClick(tree(), Qt::Key_Return);
     QTRY_COMPARE(m_opened->size(), 1);
     QCOMPARE(m_opened->at(0).at(0).value<SessionSettings>().profile, wanted);
     m_page->filter({});
-    QCOMPARE(model()->shownCount(), 2);
+    QCOMPARE(model()->countAt({}), 2);
 }
 
 void TestConnectionsPage::everyWordMustBeFoundSomewhere()
@@ -154,7 +154,7 @@ void TestConnectionsPage::everyWordMustBeFoundSomewhere()
     m_data->add(QStringLiteral("two"), QStringLiteral("10.0.0.5"), {QStringLiteral("eu")});
     show();
     m_page->filter(QStringLiteral("EU 0.0.5"));
-    QCOMPARE(model()->shownCount(), 1);
+    QCOMPARE(model()->countAt({}), 1);
     QCOMPARE(model()->bestMatch().data().toString(), QStringLiteral("two"));
     m_page->filter(QStringLiteral("nowhere"));
     QVERIFY(m_window->findChild<EmptyView *>()->isVisible());
@@ -175,7 +175,7 @@ void TestConnectionsPage::twoHundredConnectionsAreSearched()
         tree()->grab();
         slowest = std::max(slowest, timer.elapsed());
     }
-    QCOMPARE(model()->shownCount(), 12); // 17, 117, and 170 to 179
+    QCOMPARE(model()->countAt({}), 12); // 17, 117, and 170 to 179
     QCOMPARE(tree()->currentIndex().data().toString(), QStringLiteral("cluster 17"));
     qInfo("slowest key of a search among 200, painted: %lld ms", slowest);
 }
