@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/testtext.h"
 
+#include "core/diagnosis/connectioncause.h"
 #include "core/net/tlstrust.h"
 #include "core/net/transporterror.h"
 #include "ui/connections/tlstext.h"
@@ -30,38 +31,14 @@ public:
 /// Of causes that an Error tells too, which then has the words.
 TlsCause tlsCauseOf(Cause cause)
 {
-    switch (cause) {
-    case Cause::CertificateExpired:
-        return TlsCause::Expired;
-    case Cause::CertificateNotYetValid:
-        return TlsCause::NotYetValid;
-    case Cause::WrongName:
-        return TlsCause::WrongName;
-    case Cause::UnknownAuthority:
-        return TlsCause::UnknownAuthority;
-    case Cause::SelfSigned:
-        return TlsCause::SelfSigned;
-    case Cause::CertificateRevoked:
-        return TlsCause::Revoked;
-    case Cause::CertificateNotAccepted:
-        return TlsCause::NotAccepted;
-    case Cause::ClientCertificateRequired:
-        return TlsCause::ClientCertificateRequired;
-    case Cause::ClientCertificateRefused:
-        return TlsCause::ClientCertificateRefused;
-    case Cause::BadSignature:
-        return TlsCause::BadSignature;
-    case Cause::WrongUsage:
-        return TlsCause::WrongUsage;
-    case Cause::TooWeak:
-        return TlsCause::TooWeak;
-    case Cause::ClientCertificateForServers:
-        return TlsCause::ClientCertificateForServers;
-    case Cause::NotTls:
-        return TlsCause::NotTls;
-    default:
-        return TlsCause::None;
+    using enum TlsCause;
+    for (const TlsCause tls : {Expired, NotYetValid, WrongName, UnknownAuthority, SelfSigned, Revoked,
+                               NotAccepted, ClientCertificateRequired, ClientCertificateRefused, BadSignature,
+                               WrongUsage, TooWeak, ClientCertificateForServers, NotTls}) {
+        if (causeOfError({.kind = ErrorKind::Tls, .tlsCause = tls}) == cause)
+            return tls;
     }
+    return None;
 }
 
 QString TestText::cause(Cause cause)
