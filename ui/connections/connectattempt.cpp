@@ -137,7 +137,7 @@ Result<void> ConnectAttempt::start(const Profile &profile, const ProfileSecrets 
         settings.keyPassphrase != own.keyPassphrase || settings.proxyPassword != own.proxyPassword;
     const bool needsTest = m_session.firstLink() || profileOf(settings) != before || hasOtherSecrets;
     m_tried = std::move(settings);
-    changeState(needsTest ? Event::InputTestStarted : Event::RetryStarted);
+    m_phase = needsTest ? Phase::TestingInput : Phase::Retrying;
     m_patience.stop();
     if (needsTest) {
         startTest();
@@ -154,7 +154,7 @@ void ConnectAttempt::stop()
 {
     m_test.reset();
     m_patience.stop();
-    changeState(Event::Ended);
+    endPhase();
     for (ConnectionTest::StageResult &stage : m_result.stages) {
         if (stage.state == ConnectionTest::State::Running)
             stage.state = ConnectionTest::State::Waiting;
@@ -166,7 +166,8 @@ void ConnectAttempt::stop()
 
 void ConnectAttempt::endLockout(bool isForGood)
 {
-    changeState(isForGood ? Event::Admitted : Event::LoginChanged);
+    if (isForGood || isLockedOut())
+        setAdmission(isForGood ? Admission::Granted : Admission::Pending);
 }
 
 bool ConnectAttempt::lockOutIfNoKeys(const Error &error)
@@ -179,7 +180,7 @@ bool ConnectAttempt::lockOutIfNoKeys(const Error &error)
     if (m_admission == Admission::Pending) {
         m_test.reset();
         m_tried = m_session.settings();
-        changeState(Event::LoginRefused);
+        setAdmission(Admission::LockedOut);
         // Report it without a ConnectionTest, because a server may ban a client that repeats a refused login.
         reportFailure(resultOfError(m_session, error));
     }
@@ -219,9 +220,9 @@ void ConnectAttempt::updateAdmission()
         return;
     const LiveFeed &feed = link->keys().feed();
     if (feed.state() == LiveFeed::State::Live || (feed.loadedKeys() > 0 && !feed.isFromCache())) {
-        changeState(Event::Admitted);
+        setAdmission(Admission::Granted);
         if (m_phase == Phase::Retrying) {
-            changeState(Event::Ended);
+            endPhase();
             emit settingsWorked();
         }
     } else if (feed.state() == LiveFeed::State::Failed) {
@@ -277,7 +278,7 @@ void ConnectAttempt::updateFromTest()
     if (std::ranges::any_of(m_test->results(), isReached)) {
         m_test.reset();
         if (isForEnteredSettings()) {
-            changeState(Event::Ended);
+            endPhase();
             emit settingsWorked();
         } else if (!m_session.firstLink()) {
             m_session.refresh(); // the test has succeeded, so let the session retry now
@@ -312,35 +313,20 @@ void ConnectAttempt::reportFailure(const ConnectionTest::EndpointResult &result)
     m_patience.stop();
     m_result = result;
     const bool isAsked = awaitsResult();
-    changeState(Event::Ended);
+    endPhase();
     emit failed(isAsked);
     emit changed();
 }
 
-void ConnectAttempt::changeState(Event event)
+void ConnectAttempt::endPhase()
+{
+    m_phase = isForEnteredSettings() ? Phase::InputTested : Phase::Watching;
+}
+
+void ConnectAttempt::setAdmission(Admission admission)
 {
     const bool wasLockedOut = isLockedOut();
-    switch (event) {
-    case Event::RetryStarted:
-        m_phase = Phase::Retrying;
-        break;
-    case Event::InputTestStarted:
-        m_phase = Phase::TestingInput;
-        break;
-    case Event::Ended:
-        m_phase = isForEnteredSettings() ? Phase::InputTested : Phase::Watching;
-        break;
-    case Event::LoginRefused:
-        m_admission = Admission::LockedOut;
-        break;
-    case Event::LoginChanged:
-        if (wasLockedOut)
-            m_admission = Admission::Pending;
-        break;
-    case Event::Admitted:
-        m_admission = Admission::Granted;
-        break;
-    }
+    m_admission = admission;
     if (isLockedOut() != wasLockedOut)
         emit lockoutChanged();
 }

@@ -71,10 +71,10 @@ private:
     /// Whether the user has got in. LockedOut = the login was refused before any key was shown. Granted =
     /// keys were shown, or the user went on without signing in. This is independent of the Phase.
     enum class Admission { Pending, LockedOut, Granted };
-    enum class Event { RetryStarted, InputTestStarted, Ended, LoginRefused, LoginChanged, Admitted };
 
-    /// Makes every change of m_phase and m_admission.
-    void changeState(Event event);
+    /// No start() awaits its result any more.
+    void endPhase();
+    void setAdmission(Admission admission);
     [[nodiscard]] bool awaitsResult() const
     {
         return m_phase == Phase::Retrying || m_phase == Phase::TestingInput;
