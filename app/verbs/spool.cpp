@@ -57,37 +57,25 @@ std::optional<SnapshotFault> spoolDescriptor(int input, const PipeSink &sink,
     return fault.value_or(SnapshotFault{SnapshotFault::Kind::Cancelled});
 }
 
-std::optional<SnapshotFault> spoolStandardInput(const PipeSink &sink, const SnapshotProgress &progress)
+std::optional<SnapshotFault> spoolToSink([[maybe_unused]] const QString &path, const PipeSink &sink,
+                                         const SnapshotProgress &progress)
 {
+#ifndef Q_OS_WIN
+    if (!namesStandardInput(path)) {
+        const int input = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+        if (input < 0)
+            return SnapshotFault{SnapshotFault::Kind::Unreadable, qt_error_string()};
+        std::optional<SnapshotFault> fault = spoolDescriptor(input, sink, progress);
+        ::close(input);
+        return fault;
+    }
+#endif
     if (isTerminalStream(stdin))
         return SnapshotFault{SnapshotFault::Kind::NotAFile, QStringLiteral("a terminal")};
 #ifdef Q_OS_WIN
     ::_setmode(0, _O_BINARY);
 #endif
     return spoolDescriptor(0, sink, progress);
-}
-
-#ifndef Q_OS_WIN
-std::optional<SnapshotFault> spoolPipe(const QString &path, const PipeSink &sink,
-                                       const SnapshotProgress &progress)
-{
-    const int input = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-    if (input < 0)
-        return SnapshotFault{SnapshotFault::Kind::Unreadable, qt_error_string()};
-    std::optional<SnapshotFault> fault = spoolDescriptor(input, sink, progress);
-    ::close(input);
-    return fault;
-}
-#endif
-
-std::optional<SnapshotFault> spoolToSink([[maybe_unused]] const QString &path, const PipeSink &sink,
-                                         const SnapshotProgress &progress)
-{
-#ifndef Q_OS_WIN
-    if (!namesStandardInput(path))
-        return spoolPipe(path, sink, progress);
-#endif
-    return spoolStandardInput(sink, progress);
 }
 
 std::optional<SnapshotFault> spoolInto(const QString &path, ScratchFile &file,
