@@ -102,81 +102,6 @@ public:
         return tr("Check the address, and the rules of the proxy if there is one.");
     }
 
-    static QString tlsSummary(TlsCause cause)
-    {
-        switch (cause) {
-        case TlsCause::Expired:
-            return tr("The server's certificate has expired.");
-        case TlsCause::NotYetValid:
-            return tr("The server's certificate is not valid yet.");
-        case TlsCause::WrongName:
-            return tr("The server's certificate is for a different name.");
-        case TlsCause::UnknownAuthority:
-            return tr("The server's certificate is signed by an unknown CA.");
-        case TlsCause::SelfSigned:
-            return tr("The server's certificate is self-signed.");
-        case TlsCause::Revoked:
-            return tr("The server's certificate was revoked.");
-        case TlsCause::NotAccepted:
-            return tr("The server's certificate is not the one you accepted.");
-        case TlsCause::ClientCertificateRequired:
-            return tr("The server requires a client certificate.");
-        case TlsCause::ClientCertificateRefused:
-            return tr("The server rejected the client certificate.");
-        case TlsCause::BadSignature:
-            return tr("The server's certificate is not signed by the chosen CA, although the names match.");
-        case TlsCause::WrongUsage:
-            return tr("The server's certificate, or its CA, may not be used to identify this server.");
-        case TlsCause::TooWeak:
-            return tr("The server's certificate, or its CA, has a key or signature that is too weak.");
-        case TlsCause::ClientCertificateForServers:
-            return tr("The client certificate is valid only for servers.");
-        case TlsCause::NotTls:
-            return tr("This port does not use TLS.");
-        default:
-            return {};
-        }
-    }
-
-    static QString tlsRemedy(TlsCause cause)
-    {
-        switch (cause) {
-        case TlsCause::Expired:
-        case TlsCause::NotYetValid:
-            return tr("Renew the certificate, or check the clocks of both computers.");
-        case TlsCause::WrongName:
-            return tr("Connect to a name in the certificate, or set the server name under Security.");
-        case TlsCause::UnknownAuthority:
-            return tr("Choose the certificate of the CA that issued it.");
-        case TlsCause::SelfSigned:
-            return tr("Choose it as the CA certificate, or test the saved connection to check its "
-                      "fingerprint and accept it.");
-        case TlsCause::Revoked:
-            return tr("Ask the cluster's administrator for a new one.");
-        case TlsCause::NotAccepted:
-            return tr("If it was renewed, check the new fingerprint with the cluster's administrator and "
-                      "accept it.");
-        case TlsCause::ClientCertificateRequired:
-            return tr("Choose your client certificate and its key.");
-        case TlsCause::ClientCertificateRefused:
-            return tr("Check that the cluster trusts its CA, and that its file includes any intermediate "
-                      "certificates.");
-        case TlsCause::BadSignature:
-            return tr("Choose this cluster's current CA certificate. The CA may have been replaced.");
-        case TlsCause::WrongUsage:
-            return tr("Ask the cluster's administrator for a new certificate, or check its fingerprint and "
-                      "accept it.");
-        case TlsCause::TooWeak:
-            return tr("Ask for a new certificate with at least 2048-bit RSA, EC or Ed25519, and SHA-256.");
-        case TlsCause::ClientCertificateForServers:
-            return tr("Choose a certificate with the extended key usage clientAuth.");
-        case TlsCause::NotTls:
-            return tr("Check the port.");
-        default:
-            return {};
-        }
-    }
-
     static QString remedy(ErrorKind kind)
     {
         switch (kind) {
@@ -340,12 +265,82 @@ QString heldBackText()
 
 QString tlsSentence(TlsCause cause)
 {
-    return ErrorText::tlsSummary(cause);
+    switch (cause) {
+    case TlsCause::Expired:
+        return ErrorText::tr("The server's certificate has expired.");
+    case TlsCause::NotYetValid:
+        return ErrorText::tr("The server's certificate is not valid yet.");
+    case TlsCause::WrongName:
+        return ErrorText::tr("The server's certificate is for a different name.");
+    case TlsCause::UnknownAuthority:
+        return ErrorText::tr("The server's certificate is signed by an unknown CA.");
+    case TlsCause::SelfSigned:
+        return ErrorText::tr("The server's certificate is self-signed.");
+    case TlsCause::Revoked:
+        return ErrorText::tr("The server's certificate was revoked.");
+    case TlsCause::NotAccepted:
+        return ErrorText::tr("The server's certificate is not the one you accepted.");
+    case TlsCause::ClientCertificateRequired:
+        return ErrorText::tr("The server requires a client certificate.");
+    case TlsCause::ClientCertificateRefused:
+        return ErrorText::tr("The server rejected the client certificate.");
+    case TlsCause::BadSignature:
+        return ErrorText::tr(
+            "The server's certificate is not signed by the chosen CA, although the names match.");
+    case TlsCause::WrongUsage:
+        return ErrorText::tr("The server's certificate, or its CA, may not be used to identify this server.");
+    case TlsCause::TooWeak:
+        return ErrorText::tr("The server's certificate, or its CA, has a key or signature that is too weak.");
+    case TlsCause::ClientCertificateForServers:
+        return ErrorText::tr("The client certificate is valid only for servers.");
+    case TlsCause::NotTls:
+        return ErrorText::tr("This port does not use TLS.");
+    default:
+        return {};
+    }
 }
 
 QString tlsRemedy(TlsCause cause)
 {
-    return ErrorText::tlsRemedy(cause);
+    switch (cause) {
+    case TlsCause::Expired:
+    case TlsCause::NotYetValid:
+        return ErrorText::tr("Renew the certificate, or check the clocks of both computers.");
+    case TlsCause::WrongName:
+        return ErrorText::tr("Connect to a name in the certificate, or set the server name under Security.");
+    case TlsCause::UnknownAuthority:
+        return ErrorText::tr("Choose the certificate of the CA that issued it.");
+    case TlsCause::SelfSigned:
+        return ErrorText::tr("Choose it as the CA certificate, or test the saved connection to check its "
+                             "fingerprint and accept it.");
+    case TlsCause::Revoked:
+        return ErrorText::tr("Ask the cluster's administrator for a new one.");
+    case TlsCause::NotAccepted:
+        return ErrorText::tr(
+            "If it was renewed, check the new fingerprint with the cluster's administrator and "
+            "accept it.");
+    case TlsCause::ClientCertificateRequired:
+        return ErrorText::tr("Choose your client certificate and its key.");
+    case TlsCause::ClientCertificateRefused:
+        return ErrorText::tr(
+            "Check that the cluster trusts its CA, and that its file includes any intermediate "
+            "certificates.");
+    case TlsCause::BadSignature:
+        return ErrorText::tr("Choose this cluster's current CA certificate. The CA may have been replaced.");
+    case TlsCause::WrongUsage:
+        return ErrorText::tr(
+            "Ask the cluster's administrator for a new certificate, or check its fingerprint and "
+            "accept it.");
+    case TlsCause::TooWeak:
+        return ErrorText::tr(
+            "Ask for a new certificate with at least 2048-bit RSA, EC or Ed25519, and SHA-256.");
+    case TlsCause::ClientCertificateForServers:
+        return ErrorText::tr("Choose a certificate with the extended key usage clientAuth.");
+    case TlsCause::NotTls:
+        return ErrorText::tr("Check the port.");
+    default:
+        return {};
+    }
 }
 
 QString errorText(const Error &error)
