@@ -203,11 +203,9 @@ void FileOpener::beginOpening(const QString &path)
 void FileOpener::open(const QString &path)
 {
     beginOpening(path);
-    m_recognising = onWorker<RecognisedFile>(
-        this, [whole = m_path] { return Result<RecognisedFile>(recogniseFile(whole)); });
-    m_recognising.then(this, [this](const Result<RecognisedFile> &file) {
-        openRecognisedFile(file ? *file : RecognisedFile());
-    });
+    m_recognising = onWorker(
+        this, [whole = m_path] { return recogniseFile(whole); },
+        [this](const RecognisedFile &file) { openRecognisedFile(file); });
     showProgressAtStart();
 }
 
@@ -216,7 +214,7 @@ void FileOpener::openAll(const QStringList &paths)
     if (paths.size() == 1)
         return open(paths.first());
     beginOpening(paths.first());
-    m_recognisingAll = onWorker(
+    m_recognising = onWorker(
         this,
         [paths] {
             QList<RecognisedFile> files;
@@ -420,7 +418,6 @@ void FileOpener::stop()
     m_isWaiting = false;
     disconnect(m_workspaceAdded);
     m_recognising.cancel();
-    m_recognisingAll.cancel();
     m_readingFirstKeys.cancel();
     m_firstKeys.clear();
     m_opening.reset();

@@ -84,8 +84,7 @@ private:
     QString m_path; // the path that the user chose, made absolute
     QString m_name;
     RecognisedFile m_file;
-    Call<RecognisedFile> m_recognising;
-    Call<void> m_recognisingAll;
+    Call<void> m_recognising;
     Call<void> m_readingFirstKeys;
     QByteArrayList m_firstKeys; // until the start page has them
     std::unique_ptr<SnapshotOpening> m_opening;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/certificatefields.h"
 
-#include "core/base/background.h"
+#include "core/base/onworker.h"
 #include "core/net/tlsfiles.h"
 #include "ui/connections/formgroup.h"
 #include "ui/connections/tlstext.h"
@@ -183,12 +183,9 @@ void CertificateFields::chooseFolder()
 void CertificateFields::searchForCertificates(const QStringList &paths)
 {
     m_searchNote->explain(tr("Reading files…"));
-    inBackground(
+    m_searching = onWorker(
         this, [paths, chain = m_serverChain] { return CertificateSearch::searchPaths(paths, chain); },
-        [this, search = ++m_searches](const CertificateSearch &found) {
-            if (search == m_searches)
-                showSearchResult(found);
-        });
+        [this](const CertificateSearch &found) { showSearchResult(found); });
 }
 
 void CertificateFields::showSearchResult(const CertificateSearch &found)
@@ -243,9 +240,8 @@ void CertificateFields::describeFiles()
     typed.isOnSshHost = m_isRemote && !typed.files().isEmpty();
     if (!typed.certificateFile.isEmpty() || !typed.keyFile.isEmpty())
         m_passphrase->setEnabled(true);
-    const auto show = [this, reading = ++m_readings](const std::pair<TlsFacts, bool> &read) {
-        if (reading != m_readings)
-            return;
+    m_reading.cancel();
+    const auto show = [this](const std::pair<TlsFacts, bool> &read) {
         const auto &[all, isEncrypted] = read;
         m_passphrase->setEnabled(all.mayNeedPassphrase);
         m_passphrase->setVisible(!m_hidesPassphrase || isEncrypted);
@@ -262,7 +258,7 @@ void CertificateFields::describeFiles()
         show({tlsFacts(typed, {}), typed.isOnSshHost});
         return;
     }
-    inBackground(
+    m_reading = onWorker(
         this,
         [typed, passphrase = m_passphrase->text()] {
             return std::pair(tlsFacts(typed, passphrase), !TlsFiles(typed, {}).lockedFile().isEmpty());

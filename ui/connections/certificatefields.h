@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/net/tlssettings.h"
 #include "core/profiles/certificatesearch.h"
 
@@ -76,8 +77,8 @@ private:
     QList<QSslCertificate> m_serverChain;
     bool m_isRemote = false;
     bool m_hidesPassphrase = false;
-    quint64 m_searches = 0;
-    quint64 m_readings = 0;
+    Call<void> m_searching;
+    Call<void> m_reading;
     QTimer m_rest; // delays reading the files until the user stops typing
 };
 
