@@ -25,57 +25,35 @@ using Keeping = Profile::SecretKeeping;
 
 namespace {
 
-const char *nameOf(SecretKind kind)
+/// The object name and the label of the field for a secret.
+std::pair<const char *, QString> nameAndLabelOf(SecretKind kind, const Profile &profile)
 {
     switch (kind) {
-    case SecretKind::Password:
-        return "secrets.password";
     case SecretKind::KeyPassphrase:
-        return "secrets.passphrase";
+        return {"secrets.passphrase",
+                SecretDialog::tr("Passphrase for %1", "a file")
+                    .arg(QFileInfo(profile.tls.isOnSshHost
+                                       ? profile.tls.files().value(profile.tls.files().size() - 1)
+                                       : TlsFiles(profile.tls, {}).lockedFile())
+                             .fileName())};
     case SecretKind::ProxyPassword:
-        return "secrets.proxyPassword";
+        return {"secrets.proxyPassword",
+                SecretDialog::tr("Proxy password for %1", "a user").arg(profile.proxy.user)};
     case SecretKind::Token:
-        return "secrets.token";
-    case SecretKind::WorkKey:
-    case SecretKind::SshAnswers:
-        break;
+        return {"secrets.token", SecretDialog::tr("Token")};
+    default:
+        return {"secrets.password", SecretDialog::tr("Password for %1").arg(profile.user)};
     }
-    return "";
 }
 
-QString labelOf(SecretKind kind, const Profile &profile)
+/// The title of the dialog, in which %1 is the connection, and the text of its main button.
+std::pair<QString, QString> titleAndButtonOf(SecretDialog::Purpose purpose)
 {
-    switch (kind) {
-    case SecretKind::Password:
-        return SecretDialog::tr("Password for %1").arg(profile.user);
-    case SecretKind::KeyPassphrase:
-        return SecretDialog::tr("Passphrase for %1", "a file")
-            .arg(QFileInfo(profile.tls.isOnSshHost ? profile.tls.files().value(profile.tls.files().size() - 1)
-                                                   : TlsFiles(profile.tls, {}).lockedFile())
-                     .fileName());
-    case SecretKind::ProxyPassword:
-        return SecretDialog::tr("Proxy password for %1", "a user").arg(profile.proxy.user);
-    case SecretKind::Token:
-        return SecretDialog::tr("Token");
-    case SecretKind::WorkKey:
-    case SecretKind::SshAnswers:
-        break;
-    }
-    return {};
-}
-
-QString titleOf(SecretDialog::Purpose purpose, const Profile &profile)
-{
-    switch (purpose) {
-    case SecretDialog::Purpose::Open:
-        return SecretDialog::tr("Open %1", "a connection").arg(profileTitle(profile));
-    case SecretDialog::Purpose::Test:
-    case SecretDialog::Purpose::TestOfForm:
-        return SecretDialog::tr("Test %1", "a connection").arg(profileTitle(profile));
-    case SecretDialog::Purpose::SignIn:
-        return SecretDialog::tr("Sign in to %1", "a connection").arg(profileTitle(profile));
-    }
-    return {};
+    if (purpose == SecretDialog::Purpose::Open)
+        return {SecretDialog::tr("Open %1", "a connection"), SecretDialog::tr("&Open")};
+    if (purpose == SecretDialog::Purpose::SignIn)
+        return {SecretDialog::tr("Sign in to %1", "a connection"), SecretDialog::tr("&Sign In")};
+    return {SecretDialog::tr("Test %1", "a connection"), SecretDialog::tr("&Test")};
 }
 
 } // namespace
@@ -90,12 +68,13 @@ SecretDialog::SecretDialog(const Profile &profile, const Question &question, QWi
 {
     setObjectName(QStringLiteral("secrets"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(titleOf(question.purpose, profile));
+    const auto [title, button] = titleAndButtonOf(question.purpose);
+    setWindowTitle(title.arg(profileTitle(profile)));
     m_layout->setSpacing(8);
     addHead(profile);
     addFields(profile);
     addKeeping(profile);
-    addButtons();
+    addButtons(button);
     explain();
     setMinimumWidth(fontMetrics().averageCharWidth() * 64);
     if (m_user && m_user->text().isEmpty())
@@ -150,9 +129,9 @@ void SecretDialog::addFields(const Profile &profile)
         add(m_user);
     }
     for (const SecretKind kind : m_question.kinds) {
-        const QString label =
-            m_user && kind == SecretKind::Password ? tr("Password") : labelOf(kind, profile);
-        auto *field = named(new QLineEdit(this), nameOf(kind), label);
+        const auto [name, label] = nameAndLabelOf(kind, profile);
+        auto *field =
+            named(new QLineEdit(this), name, m_user && kind == SecretKind::Password ? tr("Password") : label);
         makePasswordField(*field);
         add(field, kind == SecretKind::Token);
         if (kind == SecretKind::Password)
@@ -192,23 +171,10 @@ void SecretDialog::addKeeping(const Profile &profile)
 }
 
 /// In the order of all forms here, whatever that of the desktop's own dialogs is.
-void SecretDialog::addButtons()
+void SecretDialog::addButtons(const QString &proceed)
 {
     auto *cancel = named(new QPushButton(tr("&Cancel"), this), "secrets.cancel", tr("Cancel"));
-    m_proceed = named(new QPushButton(this), "secrets.open", windowTitle());
-    switch (m_question.purpose) {
-    case Purpose::Open:
-        m_proceed->setText(tr("&Open"));
-        break;
-    case Purpose::Test:
-    case Purpose::TestOfForm:
-        m_proceed->setText(tr("&Test"));
-        break;
-    case Purpose::SignIn:
-        m_proceed->setText(tr("&Sign In"));
-        break;
-    }
-    m_proceed->setAccessibleName(withoutMnemonic(m_proceed->text()));
+    m_proceed = named(new QPushButton(proceed, this), "secrets.open", proceed);
     m_proceed->setDefault(true);
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(8);

@@ -57,7 +57,7 @@ private:
     void addHead(const Profile &profile);
     void addFields(const Profile &profile);
     void addKeeping(const Profile &profile);
-    void addButtons();
+    void addButtons(const QString &proceed);
     void explain();
     [[nodiscard]] bool usesToken() const;
     [[nodiscard]] QLineEdit *field(SecretKind kind) const;
