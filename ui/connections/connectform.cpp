@@ -173,33 +173,17 @@ void ConnectForm::showParts(const QList<Part> &parts)
 
 void ConnectForm::focusFirst()
 {
-    const auto focus = [](QLineEdit *line) {
+    const Part part = m_asked.value(0);
+    if (part == Part::Tunnel)
+        return m_tunnel->focusFirst();
+    if (part == Part::Certificates)
+        return m_certificates->focusFirst();
+    QLineEdit *line = m_parts.value(part)->findChild<QLineEdit *>();
+    if (part == Part::Login)
+        line = usesToken() ? m_token : m_user->text().isEmpty() ? m_user : m_password;
+    if (part != Part::Address)
         line->selectAll();
-        line->setFocus();
-    };
-    switch (m_asked.value(0)) {
-    case Part::Address:
-        m_address->setFocus();
-        break;
-    case Part::BasePath:
-        focus(m_basePath);
-        break;
-    case Part::Tunnel:
-        m_tunnel->focusFirst();
-        break;
-    case Part::Certificates:
-        m_certificates->focusFirst();
-        break;
-    case Part::ServerName:
-        focus(m_serverName);
-        break;
-    case Part::Login:
-        focus(usesToken() ? m_token : m_user->text().isEmpty() ? m_user : m_password);
-        break;
-    case Part::ProxyPassword:
-        focus(m_proxyPassword);
-        break;
-    }
+    line->setFocus();
 }
 
 void ConnectForm::updateLoginFields()

@@ -93,7 +93,7 @@ void Connections::prepareUnasked(const Profile &profile,
     connect(inquiry, &SecretInquiry::found, this,
             [=, this](const ProfileSecrets &secrets) { resolve(profile, secrets, proceed, refuse); });
     connect(inquiry, &SecretInquiry::missed, this, needsUser);
-    inquiry->start();
+    inquiry->findSecrets();
 }
 
 void Connections::prepareUnsaved(Profile profile, const ProfileSecrets &known, QWidget *window,

@@ -175,7 +175,7 @@ void Connections::inquire(const Profile &profile, const ProfileSecrets &typed, S
     }
     connect(inquiry, &SecretInquiry::found, this,
             [asked, proceed](const ProfileSecrets &secrets) { proceed(*asked, secrets); });
-    inquiry->start();
+    inquiry->findSecrets();
 }
 
 std::pair<Login, QString> Connections::offeredLogin(const SessionSettings &settings) const

@@ -131,39 +131,38 @@ void ConnectionsPage::buildActions(ActionRegistry &actions)
     section = MenuSection::MoveConnections;
     m_import = add("import", tr("&Import…"), {});
     m_export = add("export", tr("E&xport…"), {});
-    ConnectionsPage *page = this;
-    connect(m_open, &QAction::triggered, page, &ConnectionsPage::openSelected);
-    connect(m_edit, &QAction::triggered, page, [this] { m_connections.edit(one(), window()); });
-    connect(m_test, &QAction::triggered, page, [this] { m_connections.test(one(), window()); });
-    connect(m_check, &QAction::triggered, page, [this] { emit checkRequested(one()); });
-    connect(m_checkAll, &QAction::triggered, page, &ConnectionsPage::checkAllRequested);
-    connect(m_find, &QAction::triggered, page, [this] { emit searchRequested({}); });
-    connect(m_showWork, &QAction::triggered, page,
+    connect(m_open, &QAction::triggered, this, &ConnectionsPage::openSelected);
+    connect(m_edit, &QAction::triggered, this, [this] { m_connections.edit(one(), window()); });
+    connect(m_test, &QAction::triggered, this, [this] { m_connections.test(one(), window()); });
+    connect(m_check, &QAction::triggered, this, [this] { emit checkRequested(one()); });
+    connect(m_checkAll, &QAction::triggered, this, &ConnectionsPage::checkAllRequested);
+    connect(m_find, &QAction::triggered, this, [this] { emit searchRequested({}); });
+    connect(m_showWork, &QAction::triggered, this,
             [this] { emit workOpened(m_model->idAt(m_tree->currentIndex())); });
-    connect(m_discardWork, &QAction::triggered, page, &ConnectionsPage::confirmDiscard);
-    connect(m_forget, &QAction::triggered, page, [this] {
+    connect(m_discardWork, &QAction::triggered, this, &ConnectionsPage::confirmDiscard);
+    connect(m_forget, &QAction::triggered, this, [this] {
         const QStringList ids = m_tree->selectedRecent();
         for (const QString &id : ids)
             emit recentRemoved(id);
     });
-    connect(m_rename, &QAction::triggered, page,
+    connect(m_rename, &QAction::triggered, this,
             [this] { m_tree->edit(m_tree->currentIndex().siblingAtColumn(0)); });
-    connect(m_clone, &QAction::triggered, page, [this] {
+    connect(m_clone, &QAction::triggered, this, [this] {
         ProfileStore &store = m_connections.store();
         if (const auto profile = store.profile(one()))
             m_tree->select(
                 store.clone(profile->id, tr("%1 (copy)", "a connection").arg(profileTitle(*profile))));
     });
-    connect(m_delete, &QAction::triggered, page, &ConnectionsPage::confirmRemoval);
-    connect(m_create, &QAction::triggered, page, [this] {
+    connect(m_delete, &QAction::triggered, this, &ConnectionsPage::confirmRemoval);
+    connect(m_create, &QAction::triggered, this, [this] {
         Profile profile;
         profile.separator = m_defaultSeparator;
         profile.folder = m_model->folderAround(m_tree->currentIndex());
         m_connections.create(profile, window());
     });
-    connect(m_newFolder, &QAction::triggered, page, &ConnectionsPage::createFolder);
-    connect(m_import, &QAction::triggered, page, [this] { m_connections.import(window()); });
-    connect(m_export, &QAction::triggered, page, &ConnectionsPage::exportSelected);
+    connect(m_newFolder, &QAction::triggered, this, &ConnectionsPage::createFolder);
+    connect(m_import, &QAction::triggered, this, [this] { m_connections.import(window()); });
+    connect(m_export, &QAction::triggered, this, &ConnectionsPage::exportSelected);
 }
 
 void ConnectionsPage::focusFirst()
@@ -328,7 +327,7 @@ void ConnectionsPage::createFolder()
 
 void ConnectionsPage::confirmRemoval()
 {
-    const QList<QUuid> profiles = selected();
+    const QList<QUuid> profiles = m_tree->selectedProfiles();
     const QList<QStringList> folders = m_tree->selectedFolders();
     QString question;
     if (folders.isEmpty() && profiles.size() == 1) {
@@ -351,30 +350,26 @@ void ConnectionsPage::confirmRemoval()
 
 void ConnectionsPage::remove()
 {
-    const QList<QUuid> profiles = selected();
+    const QList<QUuid> profiles = m_tree->selectedProfiles();
     const auto folders = m_tree->selectedFolders();
     const int count = int(profiles.size() + folders.size());
     const auto one =
         folders.isEmpty() && count == 1 ? m_connections.store().profile(profiles.first()) : std::nullopt;
     m_connections.remove(profiles, folders);
-    offerUndo(one ? tr("%1 was deleted.", "a connection").arg(profileTitle(*one))
-                  : tr("%n deleted.", "connections and folders", count));
-    m_tree->setFocus();
-}
-
-void ConnectionsPage::offerUndo(const QString &what)
-{
-    m_message->showMessage(Severity::Note, what);
+    m_message->showMessage(Severity::Note, one ? tr("%1 was deleted.", "a connection").arg(profileTitle(*one))
+                                               : tr("%n deleted.", "connections and folders", count));
     connect(m_message->addButton(tr("&Undo"), QStringLiteral("connections.undo")), &QPushButton::clicked,
             this, [this] {
                 m_message->dismiss();
                 m_connections.undoRemove();
             });
+    m_tree->setFocus();
 }
 
 void ConnectionsPage::exportSelected()
 {
-    const QList<QUuid> ids = selected().size() > 1 ? selected() : QList<QUuid>();
+    const QList<QUuid> ids =
+        m_tree->selectedProfiles().size() > 1 ? m_tree->selectedProfiles() : QList<QUuid>();
     auto *dialog = new QFileDialog(this, ids.isEmpty() ? tr("Export All Connections")
                                                        : tr("Export Selected Connections"));
     dialog->setObjectName(QStringLiteral("connections.files"));
@@ -396,14 +391,9 @@ void ConnectionsPage::exportSelected()
     dialog->open();
 }
 
-QList<QUuid> ConnectionsPage::selected() const
-{
-    return m_tree->selectedProfiles();
-}
-
 QUuid ConnectionsPage::one() const
 {
-    const QList<QUuid> ids = selected();
+    const QList<QUuid> ids = m_tree->selectedProfiles();
     return ids.size() == 1 ? ids.first() : QUuid();
 }
 

@@ -94,9 +94,7 @@ private:
     void createFolder();
     void confirmRemoval();
     void remove();
-    void offerUndo(const QString &what);
     void exportSelected();
-    [[nodiscard]] QList<QUuid> selected() const;
     /// Returns the selected connection; null when none or several are selected.
     [[nodiscard]] QUuid one() const;
 

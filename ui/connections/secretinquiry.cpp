@@ -29,12 +29,7 @@ SecretInquiry::SecretInquiry(SecretKeeper &keeper, const Profile &profile, const
         m_open += SecretKind::ProxyPassword;
 }
 
-void SecretInquiry::start()
-{
-    findNext();
-}
-
-void SecretInquiry::findNext()
+void SecretInquiry::findSecrets()
 {
     if (m_open.isEmpty()) {
         if (!m_unknown.isEmpty()) {
@@ -59,7 +54,7 @@ void SecretInquiry::findNext()
                 m_remark = kind == SecretKind::Token ? tr("The saved token has expired.")
                                                      : tr("The saved passphrase is wrong.");
         }
-        findNext();
+        findSecrets();
     });
 }
 

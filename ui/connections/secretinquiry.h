@@ -22,7 +22,8 @@ public:
     SecretInquiry(SecretKeeper &keeper, const Profile &profile, const ProfileSecrets &typed,
                   SecretDialog::Purpose purpose, bool mayUseSaved, QWidget *window);
 
-    void start();
+    /// Goes on with the secrets that are still missing. Call it once, to start.
+    void findSecrets();
 
 signals:
     /// In place of the question, if there is no window to ask in.
@@ -33,7 +34,6 @@ signals:
     void entered(const etcdscope::ProfileSecrets &secrets, etcdscope::Profile::SecretKeeping keeping);
 
 private:
-    void findNext();
     [[nodiscard]] bool fits(SecretKind kind, const QString &secret) const;
     void ask();
 
