@@ -53,7 +53,6 @@ public:
     [[nodiscard]] std::optional<Setting> nextProperty();
 
     [[nodiscard]] const std::optional<Fault> &fault() const { return m_fault; }
-    [[nodiscard]] qsizetype bytesRead() const { return m_at; }
     /// The first line that Import and LiteralImport read differently, and the first with a bare backtick.
     [[nodiscard]] qint64 ambiguousLine() const { return m_ambiguousLine; }
     [[nodiscard]] qint64 firstLineWithBareBacktick() const { return m_backtickLine; }

@@ -47,7 +47,6 @@ Account accountOfRow(const QByteArray &id)
 AccessWorkspace::AccessWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
     : ListWorkspace({.id = "access",
                      .title = tr("Access"),
-                     .glyph = Glyph::User,
                      .filter = tr("Filter by name"),
                      .unchosen = tr("No user or role selected"),
                      .unchosenText = tr("Select one to see its permissions."),

@@ -80,11 +80,6 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
     m_spaces->syncWhileHidden();
 }
 
-QIcon ChangesWorkspace::icon() const
-{
-    return glyphIcon(Glyph::Changes);
-}
-
 void ChangesWorkspace::addViews()
 {
     for (Link *const link : m_session.links()) {

@@ -33,7 +33,6 @@ public:
     ChangesWorkspace(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
 
     [[nodiscard]] QString title() const override { return tr("Changes"); }
-    [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
     [[nodiscard]] bool isInFront(const QWidget &part) const override;
     void bringToFront(const QWidget &part) override;

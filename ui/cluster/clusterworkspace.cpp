@@ -181,11 +181,6 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
     m_actions.showBoard->setIcon(icon());
 }
 
-QIcon ClusterWorkspace::icon() const
-{
-    return glyphIcon(Glyph::Cluster);
-}
-
 void ClusterWorkspace::showJob(const Job &job)
 {
     if (job.type() == Job::Type::MemberDiff)

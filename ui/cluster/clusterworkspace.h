@@ -48,7 +48,6 @@ public:
     ~ClusterWorkspace() override;
 
     [[nodiscard]] QString title() const override { return tr("Cluster"); }
-    [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
     void showFindings() override;
     /// Opens the sheet "compact", "defragment" or "recover"; the first with the revision, if there is one.

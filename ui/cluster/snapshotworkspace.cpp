@@ -111,11 +111,6 @@ SnapshotWorkspace::SnapshotWorkspace(OpenTabs &openTabs, Session &session, Sessi
     });
 }
 
-QIcon SnapshotWorkspace::icon() const
-{
-    return glyphIcon(Glyph::Cluster);
-}
-
 void SnapshotWorkspace::addMemberPages(Session &session, OutcomeMatching &matching, ActionRegistry &registry,
                                        QWidget *overview)
 {

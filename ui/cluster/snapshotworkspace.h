@@ -41,7 +41,6 @@ public:
                       ActionRegistry &registry, QWidget *parent = nullptr);
 
     [[nodiscard]] QString title() const override { return tr("Cluster"); }
-    [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
     void showJob(const Job &job) override;
     /// The item "entry/17" is row 17 of a data directory's log.

@@ -95,11 +95,6 @@ QString KeysWorkspace::title() const
     return tr("Keys");
 }
 
-QIcon KeysWorkspace::icon() const
-{
-    return glyphIcon(Glyph::Keys);
-}
-
 void KeysWorkspace::focusFirst()
 {
     m_past ? m_past->setFocus(Qt::OtherFocusReason) : openView().navigator().focusList();

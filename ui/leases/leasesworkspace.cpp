@@ -50,7 +50,6 @@ QList<GroupedList::Column> columnsOf(const Leases &leases)
 LeasesWorkspace::LeasesWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
     : ListWorkspace({.id = "leases",
                      .title = tr("Leases"),
-                     .glyph = Glyph::Clock,
                      .filter = tr("Filter by key or lease ID"),
                      .unchosen = tr("No lease selected"),
                      .unchosenText = tr("Select a lease to see its keys and TTL."),

@@ -33,7 +33,6 @@ namespace etcdscope {
 LocksWorkspace::LocksWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
     : ListWorkspace({.id = "locks",
                      .title = tr("Locks"),
-                     .glyph = Glyph::Locked,
                      .filter = tr("Filter by lock, election or holder"),
                      .unchosen = tr("No lock selected"),
                      .unchosenText = tr("Select a lock to see its holder and waiters."),

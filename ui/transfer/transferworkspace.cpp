@@ -58,11 +58,6 @@ TransferWorkspace::~TransferWorkspace()
     m_places->removeAllOf(*this);
 }
 
-QIcon TransferWorkspace::icon() const
-{
-    return glyphIcon(Glyph::Transfer);
-}
-
 void TransferWorkspace::addPlaces()
 {
     for (Link *const link : m_tab.session.links()) {

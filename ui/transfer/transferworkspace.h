@@ -33,7 +33,6 @@ public:
     ~TransferWorkspace() override;
 
     [[nodiscard]] QString title() const override { return tr("Transfer"); }
-    [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
     void showItem(const Destination &destination) override;
     void showJob(const Job &job) override;

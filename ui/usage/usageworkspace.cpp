@@ -58,11 +58,6 @@ UsageWorkspace::~UsageWorkspace()
     delete m_sheets;
 }
 
-QIcon UsageWorkspace::icon() const
-{
-    return glyphIcon(Glyph::Usage);
-}
-
 void UsageWorkspace::buildActions()
 {
     using enum ActionRegistry::Effect;

@@ -30,7 +30,6 @@ public:
     ~UsageWorkspace() override;
 
     [[nodiscard]] QString title() const override { return tr("Usage"); }
-    [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
     /// Selects the key or folder that `destination` names, or the largest consumer if it names none.
     void showItem(const Destination &destination) override;

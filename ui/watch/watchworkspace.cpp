@@ -146,11 +146,6 @@ WatchWorkspace::~WatchWorkspace()
     delete m_sheets->parentWidget(); // the lists look at the log and the sources
 }
 
-QIcon WatchWorkspace::icon() const
-{
-    return glyphIcon(Glyph::Watch);
-}
-
 void WatchWorkspace::addActions(ActionRegistry &registry)
 {
     const auto add = [&](QWidget *scope, const QByteArray &verb, const QString &text,

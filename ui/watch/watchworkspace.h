@@ -45,7 +45,6 @@ public:
     ~WatchWorkspace() override;
 
     [[nodiscard]] QString title() const override { return tr("Watch"); }
-    [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
     /// Watches the key or the folder from now on; with a query, only the keys that match.
     void showItem(const Destination &destination) override;

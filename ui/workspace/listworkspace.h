@@ -41,7 +41,6 @@ class ListWorkspace : public Workspace
 
 public:
     [[nodiscard]] QString title() const override { return m_look.title; }
-    [[nodiscard]] QIcon icon() const override { return glyphIcon(m_look.glyph); }
     void focusFirst() override;
     void showItem(const Destination &destination) override;
     void fillLocation(Location &location) const override;
@@ -54,7 +53,6 @@ protected:
         QByteArray
             id; ///< as WorkspaceSpec::id; the object names of parts and the ids of actions begin with it
         QString title;
-        Glyph glyph;
         QString filter;   ///< "Find a lease by its key or ID"
         QString unchosen; ///< "No lease selected"
         QString unchosenText;

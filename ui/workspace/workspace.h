@@ -40,7 +40,6 @@ public:
     }
 
     [[nodiscard]] virtual QString title() const = 0; ///< translated
-    [[nodiscard]] virtual QIcon icon() const = 0;
 
     /// Gives the focus to the widget where the user will probably start.
     virtual void focusFirst() = 0;

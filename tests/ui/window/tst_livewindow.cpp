@@ -33,7 +33,6 @@ public:
     using Workspace::Workspace;
 
     [[nodiscard]] QString title() const override { return QStringLiteral("Unsaved"); }
-    [[nodiscard]] QIcon icon() const override { return {}; }
     void focusFirst() override { setFocus(); }
     [[nodiscard]] int unsavedCount() const override { return 3; }
 };
