@@ -4519,10 +4519,6 @@ Hilfe: &apos;%1 --help&apos;
         <comment>numbers of keys</comment>
         <translation>%1 durchsucht, %2 gefunden…</translation>
     </message>
-    <message>
-        <source>The output cannot be written: %1</source>
-        <translation>Die Ausgabe kann nicht geschrieben werden: %1</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln key(s) contain a null byte. Use --json to tell the keys apart.</source>
         <translation>
@@ -8196,10 +8192,6 @@ Lease %2, dezimal %3</translation>
         <source>If it was deleted, try an older revision with --rev, or an older snapshot.</source>
         <translation>Falls er gelöscht wurde, versuchen Sie eine ältere Revision mit --rev oder einen älteren Snapshot.</translation>
     </message>
-    <message>
-        <source>The output cannot be written: %1</source>
-        <translation>Die Ausgabe kann nicht geschrieben werden: %1</translation>
-    </message>
     <message numerus="yes">
         <source>Printed %1 of %Ln object(s) of the namespace “%2”, as at revision %3.</source>
         <translation>
@@ -11754,10 +11746,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Asking the members…</source>
         <translation>Member werden abgefragt…</translation>
-    </message>
-    <message>
-        <source>The output cannot be written: %1</source>
-        <translation>Die Ausgabe kann nicht geschrieben werden: %1</translation>
     </message>
     <message>
         <source>report takes only options. Give each log with --log.</source>
@@ -16052,10 +16040,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Messen: %1 %</translation>
     </message>
     <message>
-        <source>The output cannot be written: %1</source>
-        <translation>Die Ausgabe lässt sich nicht schreiben: %1</translation>
-    </message>
-    <message>
         <source>usage takes only options. Give a file with --snapshot.</source>
         <translation>usage nimmt nur Optionen. Geben Sie eine Datei mit --snapshot an.</translation>
     </message>
@@ -16199,10 +16183,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder bei unvollständiger Eingabe.</tra
     <message>
         <source>Entry %1 can no longer be read. Its file has changed, or the disk fails.</source>
         <translation>Eintrag %1 lässt sich nicht mehr lesen. Seine Datei wurde geändert, oder der Datenträger ist defekt.</translation>
-    </message>
-    <message>
-        <source>The output cannot be written: %1</source>
-        <translation>Die Ausgabe lässt sich nicht schreiben: %1</translation>
     </message>
     <message>
         <source>Nothing found in the entries %1 to %2.</source>

@@ -4491,10 +4491,6 @@ Try &apos;%1 --help&apos;.
         <comment>numbers of keys</comment>
         <translation>已搜索 %1 个，找到 %2 个…</translation>
     </message>
-    <message>
-        <source>The output cannot be written: %1</source>
-        <translation>无法写入输出：%1</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln key(s) contain a null byte. Use --json to tell the keys apart.</source>
         <translation>
@@ -8142,10 +8138,6 @@ Lease %2, in decimal %3</source>
         <source>If it was deleted, try an older revision with --rev, or an older snapshot.</source>
         <translation>如果它已被删除，请用 --rev 尝试更早的修订版本，或使用更早的快照。</translation>
     </message>
-    <message>
-        <source>The output cannot be written: %1</source>
-        <translation>无法写入输出：%1</translation>
-    </message>
     <message numerus="yes">
         <source>Printed %1 of %Ln object(s) of the namespace “%2”, as at revision %3.</source>
         <translation>
@@ -11671,10 +11663,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Asking the members…</source>
         <translation>正在查询成员…</translation>
-    </message>
-    <message>
-        <source>The output cannot be written: %1</source>
-        <translation>无法写入输出：%1</translation>
     </message>
     <message>
         <source>report takes only options. Give each log with --log.</source>
@@ -15904,10 +15892,6 @@ The certificate claims, without proof: %3</source>
         <translation>正在测量：%1%</translation>
     </message>
     <message>
-        <source>The output cannot be written: %1</source>
-        <translation>无法写入输出：%1</translation>
-    </message>
-    <message>
         <source>usage takes only options. Give a file with --snapshot.</source>
         <translation>usage 只接受选项。请用 --snapshot 指定文件。</translation>
     </message>
@@ -16051,10 +16035,6 @@ Exit status: 0, or 2 after an error or if the input is incomplete.</source>
     <message>
         <source>Entry %1 can no longer be read. Its file has changed, or the disk fails.</source>
         <translation>条目 %1 已无法读取。其文件已更改，或磁盘出现故障。</translation>
-    </message>
-    <message>
-        <source>The output cannot be written: %1</source>
-        <translation>无法写入输出：%1</translation>
     </message>
     <message>
         <source>Nothing found in the entries %1 to %2.</source>
