@@ -178,7 +178,7 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
     m_actions.pause->setCheckable(true);
     m_actions.add->setIcon(glyphIcon(Glyph::Add));
     m_actions.moveLeader->setIcon(glyphIcon(Glyph::Flag));
-    m_actions.showBoard->setIcon(icon());
+    m_actions.showBoard->setIcon(glyphIcon(Glyph::Cluster));
 }
 
 void ClusterWorkspace::showJob(const Job &job)

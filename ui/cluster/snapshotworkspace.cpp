@@ -67,8 +67,8 @@ SnapshotWorkspace::SnapshotWorkspace(OpenTabs &openTabs, Session &session, Sessi
           registry.add(this, {.id = "snapshot.restoreCommands",
                               .text = m_files ? tr("Member Replacement &Commands") : tr("Restore &Commands"),
                               .group = tr("Snapshot")}))
-    , m_back(
-          new QAction(icon(), m_files ? tr("Back to the Data Directory") : tr("Back to the Snapshot"), this))
+    , m_back(new QAction(glyphIcon(Glyph::Cluster),
+                         m_files ? tr("Back to the Data Directory") : tr("Back to the Snapshot"), this))
     , m_pages(new PageStack(this))
 {
     setObjectName(QStringLiteral("snapshotWorkspace"));
