@@ -65,19 +65,29 @@ private slots:
 
     void settings()
     {
-        mutate(envReader,
-               "# c\nexport A=`1` # c\nB=\"x\\n\\\ny\nz\"\nC='it'\\''s'\nexport D=a'b c' E=1; F=$E\n");
-        mutate(propertiesReader, "! c\na.b = x\\\n  y\nc\\ d:\\u00fc\\ud83d\\ude00\ne\n",
+        constexpr auto detected = [](const QString &path, const ImportChoice &choice) {
+            return settingsReader(path, choice, false);
+        };
+        constexpr auto chosen = [](const QString &path, const ImportChoice &choice) {
+            return settingsReader(path, choice, true);
+        };
+        mutate(detected,
+               "# c\nexport A=`1` # c\nB=\"x\\n\\\ny\nz\"\nC='it'\\''s'\nexport D=a'b c' E=1; F=$E\n",
+               {.format = ImportFormat::Env});
+        mutate(chosen, "! c\na.b = x\\\n  y\nc\\ d:\\u00fc\\ud83d\\ude00\ne\n",
                {.format = ImportFormat::Properties});
-        mutate(propertiesReader, "a.b=one\nc.d=two and three\n");
+        mutate(detected, "a.b=one\nc.d=two and three\n", {.format = ImportFormat::Properties});
     }
 
     void sections()
     {
-        mutate(tomlReader,
-               "v = 1.10\n[a.\"b\"]\nc = '''x\ny''' # c\nd = {e = [1, {f = 2}]}\n[[g]]\nh = true\n");
-        mutate(iniReader, "; c\na=1\n[b]\nc = \"x\" ; c\nd: y\\\n z\ne\nf=\n  g\n[b]\nh=-1.5");
-        mutate(iniReader, "[a]\nb=1\nc=two and three\n[d]\ne=\n", {.splitsNested = false});
+        mutate(sectionsReader,
+               "v = 1.10\n[a.\"b\"]\nc = '''x\ny''' # c\nd = {e = [1, {f = 2}]}\n[[g]]\nh = true\n",
+               {.format = ImportFormat::Toml});
+        mutate(sectionsReader, "; c\na=1\n[b]\nc = \"x\" ; c\nd: y\\\n z\ne\nf=\n  g\n[b]\nh=-1.5",
+               {.format = ImportFormat::Ini});
+        mutate(sectionsReader, "[a]\nb=1\nc=two and three\n[d]\ne=\n",
+               {.format = ImportFormat::Ini, .splitsNested = false});
     }
 
     void putCommands()
