@@ -101,7 +101,9 @@ private slots:
         for (const TimelineEvent &event : events())
             qInfo().noquote() << describe(event);
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
-        QCOMPARE(m_recorder->timeline().observedSpans().size(), 1);
+        // Only a lost connection, which a slow restore causes, leaves a gap.
+        const auto gaps = size_t(std::ranges::count(events(), Kind::ConnectionLost, &TimelineEvent::kind));
+        QCOMPARE(m_recorder->timeline().observedSpans().size(), 1 + gaps);
     }
 
     void theLogsNameTheSlowClient()
