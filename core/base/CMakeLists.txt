@@ -67,5 +67,5 @@ etcdscope_room(
   windowsfile.h
   wire.h
   wholefile.h)
-target_include_directories(etcdscope_base SYSTEM PRIVATE "${BOOST_JSON_INCLUDE_DIR}")
+target_include_directories(etcdscope_base SYSTEM PUBLIC "${BOOST_JSON_INCLUDE_DIR}")
 set_source_files_properties(jsonparser.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON) # it takes long to compile

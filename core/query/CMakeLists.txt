@@ -98,4 +98,3 @@ etcdscope_room(
   preferences
   store
   keys)
-target_include_directories(etcdscope_query SYSTEM PRIVATE "${BOOST_JSON_INCLUDE_DIR}")
