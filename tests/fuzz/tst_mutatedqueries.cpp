@@ -56,16 +56,19 @@ private slots:
     void valuesThatNoStrictParserReads()
     {
         QueryMatcher matcher(Query({.pattern = {QStringLiteral("a ~ é or 'é'")}}), {});
+        const auto mutate = [&matcher](const char *seed, QueryVerdict verdict) {
+            parseMutations(seed, [&](const QByteArray &bytes) {
+                const QueriedKey key{.key = "/k", .value = bytes};
+                (void)matcher.matchingLines(key);
+                return matcher.match(key) == verdict;
+            });
+        };
         for (const char *seed :
              {"/* c */ {\"a\": [\"\\u00e9\",], // c\n}", "b: &x {{ y }}/z\na: \"@v@ ${w} é\"\nc: *x\n",
               "b=\\ud83d\\ude00\\U0001F600&#xe9;&amp;\\\n c\na=\\u00e9\n",
-              "<?xml version='1.0' encoding='GBK'?><a>\xa8\xa6</a>", "b=1\na=caf\xe9\n"}) {
-            parseMutations(seed, [&matcher](const QByteArray &bytes) {
-                const QueriedKey key{.key = "/k", .value = bytes};
-                (void)matcher.matchingLines(key);
-                return matcher.match(key) == QueryVerdict::Yes;
-            });
-        }
+              "<?xml version='1.0' encoding='GBK'?><a>\xa8\xa6</a>"})
+            mutate(seed, QueryVerdict::Yes);
+        mutate("b=1\na=caf\xe9\n", QueryVerdict::Undecodable); // nothing names its character set
     }
 
     void escapedJson()
