@@ -68,4 +68,7 @@ etcdscope_room(
   wire.h
   wholefile.h)
 target_include_directories(etcdscope_base SYSTEM PUBLIC "${BOOST_JSON_INCLUDE_DIR}")
-set_source_files_properties(jsonparser.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON) # it takes long to compile
+# It takes long to compile. Boost 1.81 has one `catch` even with BOOST_NO_EXCEPTIONS, which GCC refuses without -fexceptions.
+set_source_files_properties(
+  jsonparser.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON COMPILE_OPTIONS -fexceptions
+                            COMPILE_DEFINITIONS BOOST_NO_EXCEPTIONS)
