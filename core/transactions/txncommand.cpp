@@ -55,8 +55,8 @@ std::optional<TxnCommand> readTxnCommand(const QString &text)
     const QRegularExpressionMatch match = commandLine.match(text);
     if (!match.hasMatch())
         return std::nullopt;
-    const TxnCommand refused{.linesBefore = int(text.first(match.capturedStart()).count(u'\n')),
-                             .problem = ParsedTxn::Problem::ShellCommand};
+    TxnCommand refused{.linesBefore = int(text.first(match.capturedStart()).count(u'\n')),
+                       .problem = ParsedTxn::Problem::ShellCommand};
     const QByteArray script = QString(text).remove(match.capturedStart(), match.capturedLength(1)).toUtf8();
     ExactShell::Variables variables;
     ExactShell shell(script, variables);

@@ -93,6 +93,7 @@ public:
         m_plan = preview->plan();
         if (m_kind == u"apply") {
             std::vector<Write> writes;
+            writes.reserve(m_plan->size());
             for (quint32 i = 0; i < m_plan->size(); ++i)
                 writes.push_back(Write::save(m_plan->entry(i), m_plan->entry(i).value.replace("old", "new")));
             putOnStage(keys(), writes);
