@@ -19,7 +19,8 @@ constexpr size_t nowhere = std::string_view::npos;
 constexpr std::string_view whitespace = " \t\r\n";
 constexpr std::string_view digits = "0123456789";
 /// These name a secret only as a word of their own: `db_pass`, but not `bypass`.
-constexpr Words secretWords{"pass", "pwd", "pw", "psk", "cred", "creds", "jwt", "bearer"};
+constexpr auto secretWords =
+    std::to_array<std::string_view>({"pass", "pwd", "pw", "psk", "cred", "creds", "jwt", "bearer"});
 
 bool isUpper(char c)
 {
@@ -53,19 +54,19 @@ bool isNameByte(char c)
     return nameBytes[uchar(c)];
 }
 
-bool isOneOf(std::string_view text, Words words)
+template<class List = Words> bool isOneOf(std::string_view text, const List &words)
 {
     return std::ranges::find(words, text) != words.end();
 }
 
-bool endsWithOneOf(std::string_view text, Words words)
+template<class List = Words> bool endsWithOneOf(std::string_view text, const List &words)
 {
     return std::ranges::any_of(words, [text](std::string_view word) {
         return !text.empty() && text.back() == word.back() && text.ends_with(word);
     });
 }
 
-bool startsWithOneOf(std::string_view text, Words words)
+template<class List = Words> bool startsWithOneOf(std::string_view text, const List &words)
 {
     return std::ranges::any_of(words, [text](std::string_view word) {
         return !text.empty() && text.front() == word.front() && text.starts_with(word);
@@ -138,11 +139,11 @@ bool isWebhook(std::string_view host, std::string_view path)
 /// Whether the word is a token with the prefix of its issuer. Ordinary names have the short prefixes too.
 bool isIssuedToken(std::string_view word)
 {
-    static constexpr Words prefixes{
-        "sk_live_",  "sk_test_", "rk_live_",    "rk_test_", "whsec_",         "ghp_",  "gho_",     "ghu_",
-        "ghs_",      "ghr_",     "github_pat_", "glpat-",   "glrt-",          "glsa_", "xoxb-",    "xoxp-",
-        "xoxa-",     "xapp-1-",  "sk-ant-",     "sk-proj-", "hvs.",           "hvb.",  "pypi-AgE", "dop_v1_",
-        "dckr_pat_", "shpat_",   "AIza",        "ya29.",    "AGE-SECRET-KEY-"};
+    static constexpr auto prefixes = std::to_array<std::string_view>(
+        {"sk_live_",  "sk_test_", "rk_live_",    "rk_test_", "whsec_",         "ghp_",  "gho_",     "ghu_",
+         "ghs_",      "ghr_",     "github_pat_", "glpat-",   "glrt-",          "glsa_", "xoxb-",    "xoxp-",
+         "xoxa-",     "xapp-1-",  "sk-ant-",     "sk-proj-", "hvs.",           "hvb.",  "pypi-AgE", "dop_v1_",
+         "dckr_pat_", "shpat_",   "AIza",        "ya29.",    "AGE-SECRET-KEY-"});
     return word.size() >= 12 &&
            (startsWithOneOf(word, prefixes) || (startsWithOneOf(word, {"sk-", "npm_", "hf_", "SG."}) &&
                                                 word.size() - word.find_last_of("_-") > 30));
