@@ -1,6 +1,8 @@
 etcdscope_room(
   usage
   SOURCES
+  busykeys.cpp
+  busykeys.h
   deletedledger.cpp
   deletedledger.h
   deletedsearch.cpp

@@ -42,6 +42,8 @@ size_t WriteCounters::Set::assignCounter(QByteArrayView name, quint64 hash, qint
     counter.facts = {.made = time, .uncertainWrites = qint64(inherited[0]) + inherited[1]};
     counter.minute.clear();
     counter.hour.clear();
+    counter.sameValues.clear();
+    counter.uncompared.clear();
     return way;
 }
 

@@ -93,6 +93,8 @@ struct WriteCounter
         qint64 since = -1; ///< when the current burst of changes began; -1 = none yet
         qint64 last = -1;
         qint64 lease = 0;
+        qint64 version = 0;   ///< of a key's last put; 0 = none was seen
+        size_t valueHash = 0; ///< of the size and the known bytes of that put's value
         Undeleted undeleted = {};
         bool wasDeleted = false;
     };
@@ -101,6 +103,8 @@ struct WriteCounter
     Facts facts;
     MinuteSums<WriteCount> minute;
     HourSums<WriteCount> hour;
+    MinuteSums<quint32> sameValues; ///< see WriteRate
+    MinuteSums<quint32> uncompared;
 
     [[nodiscard]] QByteArrayView nameView() const { return {name.data(), qsizetype(name.size())}; }
 };

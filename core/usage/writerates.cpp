@@ -6,6 +6,7 @@
 #include "core/usage/writecounters.h"
 
 #include <QByteArrayView>
+#include <QHashFunctions>
 #include <QtNumeric>
 
 #include <algorithm>
@@ -40,6 +41,21 @@ WriteRate::Rates perSecond(const WriteCount &count, qint64 milliseconds)
 {
     const double seconds = double(std::max(milliseconds, shortestRateTime)) / 1'000;
     return {count.writes / seconds, count.deletes / seconds, double(count.bytes) / seconds};
+}
+
+enum class PutEffect { NewValue, SameValue, Unknown };
+
+/// Compares a put with the previous one to the same key, and stores it in the key's `facts` for the next.
+PutEffect compareWithLastPut(WriteCounter::Facts &facts, const EntryBatch::Item &item, QByteArrayView value)
+{
+    const size_t hash = qHash(value, item.cutBytes);
+    const bool hasSeenPrevious = facts.version > 0 && item.version == facts.version + 1;
+    const bool looksSame = hash == facts.valueHash;
+    facts.version = item.version;
+    facts.valueHash = hash;
+    if (item.version == 1 || (hasSeenPrevious && !looksSame))
+        return PutEffect::NewValue;
+    return hasSeenPrevious && item.cutBytes == 0 ? PutEffect::SameValue : PutEffect::Unknown;
 }
 
 struct RecentWrites
@@ -94,7 +110,8 @@ public:
     }
 
     static void addChange(WriteCounter &counter, const WriteCount &change, qint64 time);
-    void countPut(QByteArrayView key, const EntryBatch::Item &item, bool isNow, qint64 time);
+    void countPut(QByteArrayView key, QByteArrayView value, const EntryBatch::Item &item, bool isNow,
+                  qint64 time);
     void countDelete(QByteArrayView key, bool isNow, qint64 time);
 
     /// Returns how many milliseconds between `from` and `to` lie after `watchingSince`; 0 if not watching.
@@ -142,15 +159,22 @@ void WriteRates::Private::addChange(WriteCounter &counter, const WriteCount &cha
     counter.hour.add(time, change);
 }
 
-void WriteRates::Private::countPut(QByteArrayView key, const EntryBatch::Item &item, bool isNow, qint64 time)
+void WriteRates::Private::countPut(QByteArrayView key, QByteArrayView value, const EntryBatch::Item &item,
+                                   bool isNow, qint64 time)
 {
     const WriteCount change{.writes = 1, .bytes = qint64(item.valueSize) + item.cutBytes};
     const bool isCreation = item.version == 1;
     // Weight protects a counter from eviction. Updates weigh more than creations, as they tend to recur.
     const float weight = (isCreation ? 1.0F : 8.0F) + float(change.bytes) / 256;
+    const quint64 hash = visitFolders(key, [](QByteArrayView, quint64) {});
+    WriteCounter *const ofKey =
+        key.size() <= longestCountedName ? keys.acquireCounter(key, hash, weight, isNow, time) : nullptr;
+    const PutEffect effect = ofKey ? compareWithLastPut(ofKey->facts, item, value) : PutEffect::Unknown;
     const auto note = [&](WriteCounter &counter, bool isKept) {
         if (isNow)
             addChange(counter, change, time);
+        if (isNow && effect != PutEffect::NewValue)
+            (effect == PutEffect::SameValue ? counter.sameValues : counter.uncompared).add(time, 1);
         if (!isKept)
             return;
         WriteCounter::Undeleted &undeleted = counter.facts.undeleted;
@@ -160,13 +184,12 @@ void WriteRates::Private::countPut(QByteArrayView key, const EntryBatch::Item &i
         undeleted.bytes += change.bytes;
     };
     note(all, isCreation);
-    const quint64 hash = visitFolders(key, [&](QByteArrayView folder, quint64 folderHash) {
+    visitFolders(key, [&](QByteArrayView folder, quint64 folderHash) {
         note(*folders.acquireCounter(folder, folderHash, weight, isNow, time), isCreation);
     });
-    if (key.size() <= longestCountedName) {
-        WriteCounter &counter = *keys.acquireCounter(key, hash, weight, isNow, time);
-        note(counter, true);
-        counter.facts.lease = item.lease.idIfKnown();
+    if (ofKey) {
+        note(*ofKey, true);
+        ofKey->facts.lease = item.lease.idIfKnown();
     }
 }
 
@@ -222,6 +245,8 @@ WriteRate WriteRates::Private::rateOf(const WriteCounter &counter, bool isFolder
     const WriteCount lastMinute = counter.minute.sum(time);
     const qint64 minuteWatched = watchedTimeIn(watchedInMinute, time);
     rate.now = rate.current = perSecond(lastMinute, minuteWatched);
+    rate.sameValues = perSecond({.writes = counter.sameValues.sum(time)}, minuteWatched).writes;
+    rate.uncompared = perSecond({.writes = counter.uncompared.sum(time)}, minuteWatched).writes;
     rate.missed = time - MinuteSums<qint64>::firstAt(time) * MinuteSums<qint64>::length - minuteWatched;
     rate.isUnknown = !isWatching && minuteWatched == 0;
     rate.hour = perSecond(counter.hour.sum(time), watchedTimeIn(watchedInHour, time));
@@ -296,7 +321,7 @@ void WriteRates::add(const WatchedChanges &changes, qint64 now)
         if (item.isDelete)
             d->countDelete(changes.batch->key(i), isNow, time);
         else
-            d->countPut(changes.batch->key(i), item, isNow, time);
+            d->countPut(changes.batch->key(i), changes.batch->value(i), item, isNow, time);
     }
 }
 
@@ -305,6 +330,11 @@ void WriteRates::clear()
     const bool isWatching = d->isWatching;
     d = std::make_unique<Private>(d->separator);
     d->isWatching = isWatching;
+}
+
+bool WriteRates::isWatching() const
+{
+    return d->isWatching;
 }
 
 qint64 WriteRates::countingStartTime() const

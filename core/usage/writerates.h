@@ -31,6 +31,10 @@ struct WriteRate
     /// Like `now`, but averaged only from `since` on, so it shows the true pace of a writer that has just
     /// begun. Unlike `now`, the `current` rates of a folder's keys do not add up to the folder's.
     Rates current = {};
+    double sameValues = 0; ///< the part of `now.writes` that stored the value which the key already had
+    /// The part of `now.writes` for which that is unknown: the watch has not seen the previous value, or both
+    /// values were truncated and begin alike.
+    double uncompared = 0;
     /// Bytes per second for each of the last 60 minutes, the newest last; shorter in the first hour. NaN =
     /// the watch was down in that minute.
     std::vector<float> history = {};
@@ -71,6 +75,7 @@ public:
     /// Forgets all counts. Call it when the cluster's history was replaced, as by a restore.
     void clear();
 
+    [[nodiscard]] bool isWatching() const;
     /// When counting began, as steadyNow(); 0 = not yet.
     [[nodiscard]] qint64 countingStartTime() const;
     [[nodiscard]] qint64 watchedFor(qint64 now) const; ///< milliseconds

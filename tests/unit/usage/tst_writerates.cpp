@@ -3,6 +3,7 @@
 #include "core/cluster/findings.h"
 #include "core/cluster/metrics.h"
 #include "core/store/entry.h"
+#include "core/usage/busykeys.h"
 #include "core/usage/usagenotes.h"
 #include "core/usage/usagereport.h"
 #include "core/usage/writerates.h"
@@ -65,6 +66,60 @@ private slots:
         QCOMPARE(key("/late").since, 0);
         QVERIFY(key("/late").hour.writes > 0);
         QVERIFY(m_rates->topWriters(10, m_now).empty());
+    }
+
+    void aFolderIsListedUnlessAKeyStandsOut()
+    {
+        int n = 0;
+        run(30, 100, [&] {
+            for (int i = 0; i < 8; ++i)
+                put("/app/beat/hot", 10);
+            for (int i = 0; i < 4; ++i)
+                put("/app/series/" + QByteArray::number(++n), 10);
+            for (int i = 0; i < 2; ++i)
+                put("/app/beat/" + QByteArray::number(m_now / 100 % 20), 10);
+            if (m_now % 1'000 == 0) {
+                put("/locks/" + QByteArray::number(n), 0);
+                remove("/locks/" + QByteArray::number(n));
+            }
+        });
+        QCOMPARE(busiest(), "/app/beat/hot 80|/app/series/ 40|/app/beat/ (rest) 20|/locks/ 2|");
+        m_now += 61'000;
+        QCOMPARE(busiest(), "");
+    }
+
+    void theBusiestKeysAddUpToTheTotal()
+    {
+        QRandomGenerator random(testSeed(121));
+        run(20, 1, [&] {
+            const int n = int(std::pow(100'000, random.generateDouble()));
+            put((n % 3 == 0 ? "/d" + QByteArray::number(n % 7) + '/' : QByteArray()) + QByteArray::number(n),
+                5);
+        });
+        double sum = 0;
+        for (const BusyKey &one : busiestKeys(*m_rates, m_now))
+            sum += one.changes;
+        QVERIFY2(std::abs(sum - 1'000) < 1, QByteArray::number(sum).constData());
+        QVERIFY(busiest().startsWith(" (rest) ")); // the keys without a folder that are too many to list
+    }
+
+    void theSameValueIsCountedOnlyWhereItWasSeen()
+    {
+        const auto shareAfter = [this](const std::function<void(int)> &write) {
+            init();
+            for (int i = 0; i < 100; ++i)
+                write(i);
+            return busiestKeys(*m_rates, m_now).front().sameValueShare();
+        };
+        const auto store = [this](const QByteArray &value, qint64 version, quint32 cutBytes = 0) {
+            add("/k", {.cutBytes = cutBytes, .modRevision = ++m_revision, .version = version}, value);
+        };
+        QCOMPARE(shareAfter([&](int i) { store(QByteArray::number(i / 4), i + 1); }), 0.75);
+        QCOMPARE(shareAfter([&](int i) { store("older than the watch", i + 7); }), 1.0);
+        QCOMPARE(shareAfter([&](int i) { i % 2 == 0 ? store("created again", 1) : remove("/k"); }), 0.0);
+        QCOMPARE(shareAfter([&](int i) { store("another size", i + 1, quint32(i)); }), 0.0);
+        QVERIFY(std::isnan(shareAfter([&](int i) { store("truncated", i + 1, 500); })));
+        QVERIFY(std::isnan(shareAfter([&](int i) { store("every other one was missed", 2 * i + 1); })));
     }
 
     void timeWithoutAWatchCountsForNothing()
@@ -318,11 +373,19 @@ private:
         m_versions.remove(name);
         add(name, {.isDelete = true, .modRevision = ++m_revision});
     }
-    void add(const QByteArray &name, const EntryBatch::Item &item)
+    void add(const QByteArray &name, const EntryBatch::Item &item, const QByteArray &value = {})
     {
         m_batch.clear();
-        m_batch.append(name, {}, item);
+        m_batch.append(name, value, item);
         m_rates->add(m_batch, m_now);
+    }
+    [[nodiscard]] QByteArray busiest() const
+    {
+        QByteArray rows;
+        for (const BusyKey &one : busiestKeys(*m_rates, m_now))
+            rows +=
+                one.name + (one.isRest ? " (rest) " : " ") + QByteArray::number(qRound(one.changes)) + '|';
+        return rows;
     }
     [[nodiscard]] WriteRate key(const QByteArray &name) const { return m_rates->of(name, false, m_now); }
     [[nodiscard]] WriteRate folder(const QByteArray &name) const { return m_rates->of(name, true, m_now); }
