@@ -18,6 +18,14 @@ QByteArrayView labelOf(QByteArrayView labels, QByteArrayView nameAndQuote)
     return rest.first(std::max<qsizetype>(rest.indexOf('"'), 0));
 }
 
+void addToMethod(std::map<QByteArray, double> &counts, QByteArrayView method, double value)
+{
+    constexpr size_t mostMethods = 100;
+    constexpr qsizetype longestMethod = 64;
+    if (!method.isEmpty() && method.size() <= longestMethod && counts.size() < mostMethods)
+        counts[method.toByteArray()] += value;
+}
+
 void takeCalls(Metrics &metrics, bool isHandled, QByteArrayView labels, double value)
 {
     static const QList<QByteArrayView> faults{"Unknown",         "FailedPrecondition", "ResourceExhausted",
@@ -28,17 +36,16 @@ void takeCalls(Metrics &metrics, bool isHandled, QByteArrayView labels, double v
     } else if (isHandled) {
         metrics.calls += value;
         const QByteArrayView code = labelOf(labels, "grpc_code=\"");
-        // This only says that authentication is off. The Access page finds that out by signing in.
-        const bool isAuthProbe =
-            code == "FailedPrecondition" && labelOf(labels, "grpc_method=\"") == "Authenticate";
-        metrics.failedCalls += faults.contains(code) && !isAuthProbe ? value : 0;
-        constexpr size_t mostMethods = 100;
-        constexpr qsizetype longestMethod = 64;
         const QByteArrayView method = labelOf(labels, "grpc_method=\"");
-        if (code == "InvalidArgument" && (method == "Put" || method == "Txn"))
-            metrics.rejectedWrites += value;
-        if (!method.isEmpty() && method.size() <= longestMethod && metrics.callsByMethod.size() < mostMethods)
-            metrics.callsByMethod[method.toByteArray()] += value;
+        // This only says that authentication is off. The Access page finds that out by signing in.
+        const bool isAuthProbe = code == "FailedPrecondition" && method == "Authenticate";
+        const bool isFault = faults.contains(code) && !isAuthProbe;
+        const bool isRejectedWrite = code == "InvalidArgument" && (method == "Put" || method == "Txn");
+        metrics.failedCalls += isFault ? value : 0;
+        metrics.rejectedWrites += isRejectedWrite ? value : 0;
+        addToMethod(metrics.callsByMethod, method, value);
+        if (isFault || isRejectedWrite)
+            addToMethod(metrics.failuresByMethod, method, value);
     }
 }
 
@@ -57,7 +64,6 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
         {"process_open_fds", &Metrics::openFiles},
         {"process_max_fds", &Metrics::maxOpenFiles},
         {"etcd_disk_defrag_inflight", &Metrics::isDefragmenting},
-        {"etcd_http_received_total", &Metrics::calls},
         {"etcd_server_quota_backend_bytes", &Metrics::quota},
         {"etcd_server_proposals_committed_total", &Metrics::committed},
         {"etcd_server_proposals_applied_total", &Metrics::applied},
@@ -103,6 +109,11 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
         metrics.*field += value;
     } else if (name == "grpc_server_handled_total" || name == "grpc_server_started_total") {
         takeCalls(metrics, name == "grpc_server_handled_total", labels, value);
+    } else if (name == "grpc_server_msg_received_total" && labelOf(labels, "grpc_type=\"") != "unary") {
+        addToMethod(metrics.otherRequests, labelOf(labels, "grpc_method=\""), value);
+    } else if (name == "etcd_http_received_total") {
+        metrics.calls += value;
+        addToMethod(metrics.otherRequests, QByteArray("v2 ").append(labelOf(labels, "method=\"")), value);
     } else if (name == "etcd_http_failed_total" && labelOf(labels, "code=\"").startsWith('5')) {
         metrics.failedCalls += value;
     } else if (name == "etcd_server_id") {

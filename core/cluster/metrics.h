@@ -67,6 +67,9 @@ struct Metrics
     double maxOpenFiles = 0;
     double isDefragmenting = 0;                 ///< 1 = it is
     std::map<QByteArray, double> callsByMethod; ///< the gRPC calls of `calls`, such as "Put" or "LeaseGrant"
+    std::map<QByteArray, double> failuresByMethod; ///< those of them in `failedCalls` or `rejectedWrites`
+    /// The requests that are no gRPC calls: messages on streams, such as "LeaseKeepAlive", and "v2 GET".
+    std::map<QByteArray, double> otherRequests;
     Histogram logSync;
     Histogram commit;
     Histogram peerRoundTrip; ///< to all peers together
