@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/query/querymatcher.h"
+#include "core/query/querysyntax.h"
 #include "core/query/querytext.h"
 #include "core/query/querytree.h"
 #include "core/query/verdictlogic.h"
@@ -89,6 +90,19 @@ bool mayHoldInDirectory(const QueryNode &node, const QString &directory, qint64 
                                 : (node.kind != Equal && node.kind != GreaterOrEqual) || revision >= bound;
 }
 
+/// Whether the query has the form `"text" and @key != a and @key != b`.
+bool isTextWithHiddenKeys(const Query &query)
+{
+    using enum QueryNode::Kind;
+    if (query.kind() != Query::Kind::Condition || query.root().kind != And)
+        return false;
+    const std::vector<QueryNode> &parts = query.root().children;
+    return parts.front().kind == Text &&
+           std::all_of(parts.begin() + 1, parts.end(), [](const QueryNode &part) {
+               return part.kind == NotEqual && part.subject.kind == QuerySubject::Kind::Key;
+           });
+}
+
 } // namespace
 
 EventMatcher::EventMatcher(const Query &query, const EventRules &rules,
@@ -101,10 +115,17 @@ EventMatcher::EventMatcher(const Query &query, const EventRules &rules,
 {
     QueryText text = asPlainText(query.text());
     text.inValues = false;
+    // Hiding a key turns plain text into a condition. The text must still find rows, as "deleted" does.
+    if (isTextWithHiddenKeys(query)) {
+        QueryText keys = query.text();
+        keys.pattern.text.remove(0, query.root().children[1].span.begin);
+        m_unhidden.emplace(Query(keys), FormatRules(), isCancelled);
+        text.pattern.text = query.root().children[0].literal;
+    }
     // Formatting every row is slow. So search the rows only for plain text, or for a condition that could
     // also be a row's "field: value" text, such as "args: env=prod".
-    if (m_rowTexts &&
-        (query.kind() == Query::Kind::Plain || (query.couldBeText() && text.pattern.text.contains(u": "))))
+    const bool isText = query.kind() == Query::Kind::Plain || m_unhidden;
+    if (m_rowTexts && (isText || (query.couldBeText() && text.pattern.text.contains(u": "))))
         m_inRow.emplace(Query(text), FormatRules(), isCancelled);
     m_isOneWord = std::ranges::all_of(text.pattern.text, [](QChar c) { return c.isLetterOrNumber(); });
 }
@@ -114,7 +135,10 @@ EventMatcher::~EventMatcher() = default;
 FilterVerdict EventMatcher::match(const WatchEvent &event)
 {
     FilterVerdict verdict = matchKey(event);
-    QueryVerdict &ofText = m_query.kind() == Query::Kind::Plain ? verdict.byQuery : verdict.byText;
+    if (m_unhidden && m_unhidden->matchUncounted({.key = event.key}) != QueryVerdict::Yes)
+        return verdict;
+    QueryVerdict &ofText =
+        m_query.kind() == Query::Kind::Plain || m_unhidden ? verdict.byQuery : verdict.byText;
     if (m_inRow && ofText != QueryVerdict::Yes && rowHasText(event))
         ofText = QueryVerdict::Yes;
     return verdict;
@@ -163,6 +187,23 @@ QueryTally EventMatcher::takeTally()
             all.merge(tally);
     }
     return all;
+}
+
+std::optional<QueryText> withoutKey(const Query &filter, const QByteArray &key)
+{
+    const KeyPattern &pattern = filter.text().pattern;
+    QStringList parts;
+    if (filter.kind() == Query::Kind::Condition && !filter.mistake()) {
+        const QString text = filter.inEnglish().pattern.text;
+        parts += filter.root().kind == QueryNode::Kind::Or ? QString(u'(' + text + u')') : text;
+    } else if (filter.kind() == Query::Kind::Plain && pattern.kind == KeyPattern::Kind::Substring) {
+        parts += querysyntax::inQuotes(pattern.text);
+    } else if (filter.kind() != Query::Kind::Empty) {
+        return std::nullopt;
+    }
+    parts += QLatin1String("@key != ") + querysyntax::inQuotes(printable(key));
+    const QueryText text{.pattern = {.text = parts.join(u" and "), .matchCase = pattern.matchCase}};
+    return Query(text).mistake() ? std::nullopt : std::optional(text);
 }
 
 bool mayMatchInDirectory(const Query &query, QByteArrayView directory, qint64 revision)

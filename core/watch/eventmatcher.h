@@ -59,8 +59,13 @@ private:
     FilterMatcher m_ofV3;
     FilterMatcher m_ofV2;
     std::optional<QueryMatcher> m_inRow;
+    std::optional<QueryMatcher> m_unhidden; // for plain text that withoutKey() has extended
     bool m_isOneWord = false;
 };
+
+/// Returns `filter` with one more condition, which excludes `key`. Empty if no condition can say that, as for
+/// a wildcard pattern or a filter with a mistake.
+[[nodiscard]] std::optional<QueryText> withoutKey(const Query &filter, const QByteArray &key);
 
 /// Whether deleting a v2 directory at `revision` may have deleted a key that matches. The server does not
 /// name those keys, so only `@key =` and a lower bound for @modified can rule that out.

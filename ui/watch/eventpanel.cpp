@@ -4,6 +4,7 @@
 #include "core/base/background.h"
 #include "core/keys/keyindex.h"
 #include "core/preferences/preferences.h"
+#include "core/watch/eventmatcher.h"
 #include "ui/query/filterfacts.h"
 #include "ui/query/queryfield.h"
 #include "ui/query/queryline.h"
@@ -311,6 +312,18 @@ void EventPanel::clear()
     choose(-1);
     m_model->setFilter({m_model->filter().source, m_model->filter().query, m_log.end()});
     m_follow->setChecked(true);
+}
+
+bool EventPanel::hideChosenKey()
+{
+    const std::optional<QueryText> filter =
+        m_chosen ? withoutKey(m_model->outcome().shownQuery(), m_chosen->key) : std::nullopt;
+    if (!filter)
+        return false;
+    choose(-1);
+    m_filter->setQuery(*filter);
+    m_follow->setChecked(true);
+    return true;
 }
 
 qint64 EventPanel::firstShown() const

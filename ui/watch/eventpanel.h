@@ -48,6 +48,9 @@ public:
     void setWaitingText(const QString &title, const QString &explanation);
     /// Hides all events so far.
     void clear();
+    /// Adds a condition to the filter that excludes the chosen event's key. False if the filter cannot take
+    /// it.
+    [[nodiscard]] bool hideChosenKey();
     /// The number of the first event that was not cleared.
     [[nodiscard]] qint64 firstShown() const;
     [[nodiscard]] const std::optional<WatchEvent> &chosen() const { return m_chosen; }

@@ -159,6 +159,11 @@ void WatchWorkspace::addActions(ActionRegistry &registry)
         connect(action, &QAction::triggered, this, &WatchWorkspace::follow);
         return action;
     };
+    const auto hideKey = [this] {
+        if (!m_events->hideChosenKey())
+            m_sheets->message().showMessage(
+                Severity::Note, tr("This search cannot be extended. Clear it, and then hide the key."));
+    };
     QWidget *const table = &m_events->table();
     m_actions = {
         .create = add(this, "new", tr("&New Watch…"), [this] { askForWatch(); }, {QKeySequence::New}),
@@ -174,6 +179,7 @@ void WatchWorkspace::addActions(ActionRegistry &registry)
         .open = add(this, "open", tr("&Open Recording…"), [this] { askForFile(false); }),
         .clear = add(this, "clear", tr("C&lear"), [this] { m_events->clear(); }),
         .copy = add(table, "copy", tr("&Copy"), [this] { m_events->copy(); }, {QKeySequence::Copy}),
+        .hideKey = add(table, "hideKey", tr("Hi&de This Key"), hideKey),
         .showKey = add(table, "showKey", tr("Open in &Keys"), [this] { leadToEvent(ToKey::Show::Value); }),
         .history = add(table, "history", tr("&History"), [this] { leadToEvent(ToKey::Show::History); }),
         .travel = add(table, "travel", tr("&Browse Keys Then"), [this] {
@@ -434,7 +440,7 @@ void WatchWorkspace::follow()
         ActionRegistry::setUnavailableIf(action, {{!source, tr("No watch is selected.")}});
     const std::optional<WatchEvent> &event = m_events->chosen();
     const std::pair unchosen{!event || event->isMarker(), tr("No change is selected.")};
-    for (QAction *const action : {m_actions.copy, m_actions.showKey})
+    for (QAction *const action : {m_actions.copy, m_actions.hideKey, m_actions.showKey})
         ActionRegistry::setUnavailableIf(action, {unchosen});
     ActionRegistry::setUnavailableIf(
         m_actions.history, {unchosen, {event && event->isDirectory, tr("A directory has no history.")}});

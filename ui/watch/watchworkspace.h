@@ -96,7 +96,8 @@ private:
     Notifier *m_notifier;
     struct
     {
-        QAction *create, *pause, *notify, *remove, *record, *open, *clear, *copy, *showKey, *history, *travel;
+        QAction *create, *pause, *notify, *remove, *record, *open, *clear, *copy, *hideKey, *showKey,
+            *history, *travel;
     } m_actions = {};
     QTimer m_clock;
 };
