@@ -11,16 +11,23 @@
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/clusterworkspace.h"
 
+#include <QAbstractItemView>
+#include <QAction>
 #include <QApplication>
 #include <QElapsedTimer>
 #include <QImage>
+#include <QJsonDocument>
 #include <QJsonObject>
+#include <QProcess>
 #include <QRandomGenerator>
 #include <QSignalSpy>
 #include <QTimer>
 
 #include <algorithm>
 #include <array>
+#include <cmath>
+#include <ctime>
+#include <utility>
 #include <vector>
 
 using namespace etcdscope;
@@ -129,6 +136,54 @@ void measureHidden(QJsonObject &figures)
     figures[u"hidden_noticed_ms"] = bench.waitFor([&] { return !workspace.state().missingVoters().empty(); });
 }
 
+/// The Traffic view while bench_churn makes 5,000 changes a second, for a little over the minute of its
+/// rates. `endpoint` has the 100,000 keys of bench_fill.
+void measureTraffic(QJsonObject &figures, const QString &endpoint)
+{
+    WorkspaceBench bench({endpoint});
+    ClusterWorkspace workspace(bench.openTabs, bench.session, bench.observers, bench.actions);
+    workspace.resize(1'220, 720);
+    workspace.show();
+    workspace.findChild<QAction *>(u"cluster.showTraffic"_s)->trigger();
+    bench.live(3'000);
+
+    // On a busy machine a stall includes the time of other processes. The thread's own time does not.
+    const auto threadMilliseconds = [] {
+        timespec time{};
+        clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
+        return double(time.tv_sec) * 1e3 + double(time.tv_nsec) / 1e6;
+    };
+    double longestWork = 0;
+    double lastBeat = threadMilliseconds();
+    QTimer beat;
+    beat.setTimerType(Qt::PreciseTimer);
+    QObject::connect(&beat, &QTimer::timeout, &beat, [&] {
+        const double before = std::exchange(lastBeat, threadMilliseconds());
+        longestWork = std::max(longestWork, lastBeat - before);
+    });
+    QProcess writer;
+    writer.start(QCoreApplication::applicationDirPath() + u"/bench_churn"_s,
+                 {u"--endpoint"_s, endpoint, u"--rate=5000"_s, u"--keys=100000"_s, u"--seconds=62"_s});
+    bench.begin();
+    lastBeat = threadMilliseconds();
+    beat.start(1);
+    bench.waitFor([&writer] { return writer.state() == QProcess::NotRunning; });
+    figures[u"longest_gap_ms"] = bench.longestGap();
+    figures[u"longest_work_ms"] = longestWork;
+
+    const double written =
+        QJsonDocument::fromJson(writer.readAllStandardOutput())[u"changes_per_second"].toDouble();
+    if (written == 0)
+        qFatal("bench_churn has failed");
+    const QAbstractItemModel &rows = *workspace.findChild<QAbstractItemView *>(u"trafficKeys"_s)->model();
+    double shown = 0;
+    for (int row = 0; row < rows.rowCount(); ++row)
+        shown += rows.index(row, 1).data().toString().remove(u',').toDouble();
+    figures[u"written_per_second"] = written;
+    figures[u"shown_per_second"] = shown;
+    figures[u"error_percent"] = 100 * std::abs(shown - written) / written;
+}
+
 /// The link between the followers is cut just after their metrics were read, which is the worst moment.
 double measureCutLink(bool isShown)
 {
@@ -218,11 +273,19 @@ void measurePainting(QJsonObject &figures)
 
 } // namespace
 
-/// Measures the Cluster workspace. Starts clusters of its own.
+/// Measures the Cluster workspace. Starts clusters of its own. With an endpoint, it measures only the Traffic
+/// view there, and an idle tab.
 int main(int argc, char **argv)
 {
     const QApplication application(argc, argv);
-    QJsonObject figures{{u"bench"_s, u"cluster"_s}};
+    const QString endpoint = QCoreApplication::arguments().value(1);
+    QJsonObject figures{{u"bench"_s, endpoint.isEmpty() ? u"cluster"_s : u"traffic"_s}};
+    if (!endpoint.isEmpty()) {
+        measureTraffic(figures, endpoint);
+        measureHidden(figures);
+        WorkspaceBench::report(figures);
+        return 0;
+    }
     measureThree(figures);
     measureFive(figures);
     measureHidden(figures);
