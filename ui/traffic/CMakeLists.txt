@@ -1,7 +1,23 @@
 etcdscope_room(
   ui_traffic
   SOURCES
+  busykeyspane.cpp
+  busykeyspane.h
+  requestspane.cpp
+  requestspane.h
+  trafficheading.h
   trafficview.cpp
   trafficview.h
+  USES
+  base
+  keys
+  edit
+  cluster
+  session
+  usage
+  widgets
+  ui_workspace
+  ui_text
   LIBRARIES
+  Qt6::Network
   Qt6::Widgets)

@@ -1,12 +1,51 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/traffic/trafficview.h"
 
+#include "core/cluster/clustermonitor.h"
+#include "core/session/link.h"
+#include "core/session/session.h"
+#include "core/usage/sessionusage.h"
+#include "ui/traffic/busykeyspane.h"
+#include "ui/traffic/requestspane.h"
+#include "ui/widgets/layouts.h"
+
+#include <QSplitter>
+
 namespace etcdscope {
 
-TrafficView::TrafficView(Session & /*session*/, SessionUsage * /*usage*/, QWidget *parent)
+TrafficView::TrafficView(Session &session, SessionUsage *usage, QWidget *parent)
     : QWidget(parent)
+    , m_keys(new BusyKeysPane(session.firstLink()->keys(), usage ? usage->rates() : nullptr, this))
+    , m_requests(new RequestsPane(session.monitor()->state(), this))
 {
     setObjectName(QStringLiteral("trafficView"));
+    auto *const sides = new QSplitter(this);
+    sides->setObjectName(QStringLiteral("trafficSplitter"));
+    sides->setChildrenCollapsible(false);
+    sides->addWidget(m_keys);
+    sides->addWidget(m_requests);
+    sides->setSizes({7'000, 5'200});
+    stackWhenNarrow(*sides);
+    newColumn(this)->addWidget(sides);
+    setFocusProxy(m_keys);
+    connect(&m_timer, &QTimer::timeout, this, &TrafficView::refresh);
+}
+
+void TrafficView::refresh()
+{
+    m_keys->refresh();
+    m_requests->refresh();
+}
+
+void TrafficView::showEvent(QShowEvent *)
+{
+    refresh();
+    m_timer.start(1'000);
+}
+
+void TrafficView::hideEvent(QHideEvent *)
+{
+    m_timer.stop();
 }
 
 } // namespace etcdscope

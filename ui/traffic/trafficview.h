@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QTimer>
 #include <QWidget>
 
 namespace etcdscope {
 
+class BusyKeysPane;
+class RequestsPane;
 class Session;
 class SessionUsage;
 
@@ -24,6 +27,17 @@ public:
     /// Both are borrowed and must outlive the view. The session has a monitor. `usage` is null with the v2
     /// API.
     TrafficView(Session &session, SessionUsage *usage, QWidget *parent = nullptr);
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+
+private:
+    void refresh();
+
+    BusyKeysPane *m_keys;
+    RequestsPane *m_requests;
+    QTimer m_timer;
 };
 
 } // namespace etcdscope

@@ -8,7 +8,6 @@
 #include "ui/text/usage/usagesentences.h"
 #include "ui/usage/usagenode.h"
 
-#include <QLocale>
 #include <QString>
 #include <QStringList>
 
@@ -19,18 +18,6 @@
 namespace etcdscope {
 
 namespace {
-
-QString perSecondText(double rate)
-{
-    if (rate > 0 && rate < 0.05)
-        return QStringLiteral("< ") + QLocale().toString(0.1, 'f', 1);
-    return rate < 99.95 ? QLocale().toString(rate, 'f', 1) : formatNumber(std::llround(rate));
-}
-
-QString byteRateText(double rate)
-{
-    return rate > 0 && rate < 0.5 ? QStringLiteral("< ") + formatSize(1) : formatSize(std::llround(rate));
-}
 
 int cellCount(qint64 count)
 {

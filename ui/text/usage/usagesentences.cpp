@@ -8,8 +8,10 @@
 #include "ui/text/format.h"
 
 #include <QCoreApplication>
+#include <QLocale>
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 
 namespace etcdscope {
@@ -257,6 +259,18 @@ QString lackOfDiskSpaceSentence(qint64 neededBytes, qint64 freeBytes, const QStr
             : UsageSentences::tr("The snapshot needs more space than the %1 that are free in %2.")
                   .arg(formatSize(freeBytes), folder);
     return lack + u' ' + UsageSentences::tr("Free some space, or set TMPDIR to a folder on a larger disk.");
+}
+
+QString perSecondText(double rate)
+{
+    if (rate > 0 && rate < 0.05)
+        return QStringLiteral("< ") + QLocale().toString(0.1, 'f', 1);
+    return rate < 99.95 ? QLocale().toString(rate, 'f', 1) : formatNumber(std::llround(rate));
+}
+
+QString byteRateText(double rate)
+{
+    return rate > 0 && rate < 0.5 ? QStringLiteral("< ") + formatSize(1) : formatSize(std::llround(rate));
 }
 
 QString percentText(double share)

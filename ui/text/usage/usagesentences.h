@@ -54,6 +54,9 @@ enum class UsagePart { Current, Old, Deleted, Overhead, Free };
 [[nodiscard]] QString surveyFailureSentence(const UsageSurvey &survey);
 /// Says that `folder` has too little free space for a snapshot. `neededBytes` <= 0 means an unknown size.
 [[nodiscard]] QString lackOfDiskSpaceSentence(qint64 neededBytes, qint64 freeBytes, const QString &folder);
+/// "1,204", "2.5" or "< 0.1". Neither function adds "/s".
+[[nodiscard]] QString perSecondText(double rate);
+[[nodiscard]] QString byteRateText(double rate);
 /// "74 %", or "less than 1 %". `share` is from 0 to 1.
 [[nodiscard]] QString percentText(double share);
 
