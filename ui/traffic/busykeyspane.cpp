@@ -150,7 +150,8 @@ QString BusyKeysPane::limitsText(qint64 now) const
     const LiveFeed &feed = m_keys.feed();
     if (!m_rates)
         return tr("Writes are counted only with the v3 API. Use the Watch page to see them.");
-    if (feed.ranges().isEmpty())
+    const bool isDenied = feed.lastError() && feed.lastError()->kind == ErrorKind::PermissionDenied;
+    if (feed.ranges().isEmpty() || (isDenied && feed.state() == LiveFeed::State::Failed))
         return tr(
             "This tab may read no keys, so it cannot count writes. Sign in as a user who may read them.");
     if (!m_rates->isWatching())

@@ -48,7 +48,7 @@ private slots:
         };
         ETCDSCOPE_SOON(isNear(keysOf("/heartbeat/worker-7"), 400) &&
                        isNear(keysOf("/metrics/series/"), 200) && isNear(keysOf("/large"), 100));
-        QCOMPARE(column("trafficKeys", 0), "/heartbeat/worker-7|/metrics/series/, 200 keys|/large|");
+        QCOMPARE(column("trafficKeys", 0), "/heartbeat/worker-7|/metrics/series/, 200 key(s)|/large|");
         QCOMPARE(column("trafficKeys", 3), "75 %|0 %|–|");
         QVERIFY(!w->part("trafficKeysNote"));
 
@@ -99,7 +99,7 @@ private slots:
         QVERIFY(click("/a/hot", "traffic.openButton"));
         ETCDSCOPE_SOON(textOf("valueText") == "2");
         QVERIFY(click("/a/hot", "traffic.watchButton") && w->lists("watchList", "/a/hot"));
-        QVERIFY(click("/many/, 20 keys", "traffic.watchButton") && w->lists("watchList", "/many/"));
+        QVERIFY(click("/many/, 20 key", "traffic.watchButton") && w->lists("watchList", "/many/"));
 
         std::optional<Destination> target;
         const QObject listener;
