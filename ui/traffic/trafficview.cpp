@@ -39,7 +39,8 @@ void TrafficView::refresh()
 
 void TrafficView::showEvent(QShowEvent *)
 {
-    refresh();
+    // The page may still count as hidden, and an action that is updated now would stay disabled.
+    QTimer::singleShot(0, this, &TrafficView::refresh);
     m_timer.start(1'000);
 }
 

@@ -110,7 +110,10 @@ private slots:
         QVERIFY(click("/many/", "traffic.historyButton"));
         QCOMPARE(std::get<ToFolderHistory>(*target).folder, "/many/");
         QVERIFY(w->trigger("cluster.showTraffic") && w->select("trafficKeys", "/many/"));
+        QCoreApplication::processEvents();
+        QVERIFY(w->part("traffic.openButton")->isEnabled());
         QTest::keyClick(w->part("trafficKeys"), Qt::Key_Return);
+        QVERIFY(std::holds_alternative<ToFolder>(*target));
         QCOMPARE(std::get<ToFolder>(*target).prefix, "/many/");
     }
 
