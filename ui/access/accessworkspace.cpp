@@ -61,6 +61,7 @@ AccessWorkspace::AccessWorkspace(Session &session, ActionRegistry &registry, QWi
         addRealm(link);
     updateActions();
     connect(&session, &Session::linkAdded, this, &AccessWorkspace::addRealm);
+    connect(&session, &Session::linkAdded, this, &AccessWorkspace::askWhetherV2IsOpen);
     connect(&session, &Session::refreshed, this, &AccessWorkspace::reloadRealm);
     connect(m_api, &ApiSwitch::currentIndexChanged, this, [this] {
         sheets().closeSheet();
@@ -132,6 +133,7 @@ void AccessWorkspace::addRealm(Link *link)
     Realm &added = *m_realms.emplace_back(std::make_unique<Realm>(m_session, *link));
     connect(&added.target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
     connect(&added.book, &AccountBook::wasRead, this, &AccessWorkspace::rowsChanged);
+    connect(&added.book, &AccountBook::wasRead, this, &AccessWorkspace::askWhetherV2IsOpen);
     connect(&added.book, &AccountBook::loginChanged, this,
             [this](const QByteArray &user, const QString &password) {
                 m_session.setLogin({QString::fromUtf8(user), password});
@@ -152,6 +154,18 @@ void AccessWorkspace::reloadRealm()
 {
     if (isVisible())
         realm().book.reload();
+}
+
+/// Enabling authentication through v3 leaves the v2 API open.
+void AccessWorkspace::askWhetherV2IsOpen()
+{
+    const Link *const v2 = m_session.linkOf(Api::V2);
+    if (!v2 || !isVisible() || !m_realms.front()->isV3() || !m_realms.front()->accounts().isEnabled)
+        return;
+    m_v2Question = v2->access()->isRequired().then(this, [this](const Result<bool> &isRequired) {
+        m_isV2Open = isRequired && !*isRequired;
+        explainList();
+    });
 }
 
 void AccessWorkspace::showEvent(QShowEvent *event)
@@ -230,6 +244,9 @@ void AccessWorkspace::explainList()
         remedy = tr("Sign In As…");
     } else if (isKnown && !accounts.isEnabled) {
         doubt = tr("All clients have full access.");
+    } else if (isKnown && realm().isV3() && m_isV2Open) {
+        doubt = tr("Anyone who can connect has full access to the v2 keys. Switch to v2 and enable "
+                   "authentication there too.");
     } else if (isKnown && !realm().isV3() && !accounts.permissionsOf(guestRole).empty()) {
         doubt = tr("Anonymous clients have the guest role.");
     }

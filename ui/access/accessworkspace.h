@@ -44,6 +44,7 @@ private:
     void buildHeader();
     void addRealm(Link *link);
     void reloadRealm();
+    void askWhetherV2IsOpen();
     [[nodiscard]] Realm &realm() const;
     [[nodiscard]] Account selected() const;
     void explainList();
@@ -64,6 +65,8 @@ private:
     ApiSwitch *m_api = nullptr;
     QLabel *m_state = nullptr;
     QPushButton *m_turnOn = nullptr;
+    Call<bool> m_v2Question;
+    bool m_isV2Open = false; // the server has said that v2 needs no login
 };
 
 [[nodiscard]] WorkspaceSpec accessWorkspace();

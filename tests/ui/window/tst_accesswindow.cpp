@@ -228,6 +228,20 @@ private slots:
         QVERIFY(w->select("accessList", "root|root"));
     }
 
+    void v3SaysThatV2IsOpen()
+    {
+        if (!EtcdServer::hasV2())
+            QSKIP("needs etcd with --enable-v2");
+        open(settingsAt(m_server->port()));
+        QVERIFY(w->trigger("access.enable") && confirmPassword("pw"));
+        QVERIFY(w->says("accessDoubt", "full access to the v2 keys"));
+
+        QVERIFY(w->click("accessApiV2") && w->says("accessState", "disabled"));
+        QVERIFY(w->trigger("access.enable") && confirmPassword("pw") && w->says("accessDoubt", "guest"));
+        QVERIFY(w->click("accessApiV3"));
+        ETCDSCOPE_SOON(w->says("accessState", "enabled") && !w->says("accessDoubt", "v2 keys"));
+    }
+
     void v2HasItsOwnUsers()
     {
         if (!EtcdServer::hasV2() || !OtherClient::hasPythonModule("etcd"))
