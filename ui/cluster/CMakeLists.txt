@@ -14,6 +14,8 @@ etcdscope_room(
   clustermapview.h
   clustertimeline.cpp
   clustertimeline.h
+  clusterviews.cpp
+  clusterviews.h
   clusterworkspace.cpp
   clusterworkspace.h
   clusterworkspacemembers.cpp
@@ -52,8 +54,8 @@ etcdscope_room(
   replacememberpage.h
   snapshotworkspace.cpp
   snapshotworkspace.h
-  verdictlabel.cpp
-  verdictlabel.h
+  verdictbar.cpp
+  verdictbar.h
   USES
   base
   net
@@ -75,6 +77,7 @@ etcdscope_room(
   ui_report
   timeline
   ui_timeline
+  ui_traffic
   datadir
   objects
   ui_datadir

@@ -33,27 +33,51 @@ ChartGrid::ChartGrid(const ClusterState &state, QWidget *parent)
     rebuild();
 }
 
-const std::vector<ChartGrid::Chart> &ChartGrid::charts() const
+std::vector<ChartGrid::Chart> ChartGrid::charts() const
 {
     using enum Figure;
     static const Chart database{DatabaseSize, 0, DatabaseInUse};
     static const std::vector<Chart> ofStatus{database, {Behind}, {RoundTrip}};
     static const Chart logSync{LogSync, DiskTrend::limit};
     static const Chart peers{PeerRoundTrip, alertLimits::peerRoundTrip};
-    static const std::vector<Chart> overview{{Calls}, database, logSync, peers};
-    static const std::vector<Chart> all{{Calls},
-                                        {FailedShare, alertLimits::failedShare},
-                                        {Streams},
-                                        database,
-                                        logSync,
-                                        {Commit, alertLimits::commit},
-                                        peers,
-                                        {LeaderChanges},
-                                        {Committed, 0, Applied},
-                                        {Pending, 0, FailedProposals},
-                                        {Memory},
-                                        {Sent, 0, Received}};
-    return !m_hasMetrics ? ofStatus : m_isOverview ? overview : all;
+    static const Chart commit{Commit, alertLimits::commit};
+    std::vector<Chart> all{{Calls},
+                           {FailedShare, alertLimits::failedShare},
+                           {Streams},
+                           database,
+                           logSync,
+                           commit,
+                           peers,
+                           {LeaderChanges},
+                           {Committed, 0, Applied},
+                           {Pending, 0, FailedProposals},
+                           {Memory},
+                           {Sent, 0, Received}};
+    if (!m_hasMetrics)
+        return ofStatus;
+    if (m_isOverview)
+        return {{Calls}, database, logSync, m_hasPeers ? peers : commit};
+    std::erase_if(all, [this](const Chart &one) { return one.figure == PeerRoundTrip && !m_hasPeers; });
+    return all;
+}
+
+void ChartGrid::updateMembers()
+{
+    // Without the list, a member that is missing may only be silent.
+    if (m_state.isListed)
+        std::ranges::replace_if(
+            m_penOwners, [this](quint64 id) { return !m_state.find(id); }, quint64(0));
+    for (const MemberState &one : m_state.members) {
+        if (std::ranges::count(m_penOwners, one.member.id) > 0)
+            continue;
+        const auto unused = std::ranges::find(m_penOwners, quint64(0));
+        (unused != m_penOwners.end() ? *unused : m_penOwners.emplace_back()) = one.member.id;
+    }
+    const bool hasPeers = !m_state.isListed || m_state.members.size() > 1;
+    if (std::exchange(m_hasPeers, hasPeers) != hasPeers) {
+        fitHeight();
+        rebuild();
+    }
 }
 
 void ChartGrid::setAlarming(bool isAlarming)
@@ -90,6 +114,7 @@ void ChartGrid::advance()
 {
     if (m_isPaused)
         return;
+    updateMembers();
     for (const MemberState &one : m_state.members)
         m_end = std::max(m_end, one.history.empty() ? 0 : one.history.back().time);
     rebuild();
@@ -221,7 +246,7 @@ void ChartGrid::setCursorTime(qint64 time)
     if (m_end != 0)
         lines += tr("From %1 to %2").arg(timeOfDayText(m_begin), timeOfDayText(m_end));
     for (size_t i = 0; i < m_scales.size(); ++i) {
-        const Chart &chart = charts()[i];
+        const Chart chart = charts()[i];
         const ChartScale &scale = m_scales[i];
         QStringList parts{tr("%1: %2").arg(MemberText::title(chart.figure),
                                            MemberText::figure(chart.figure, reading[chart.figure]))};

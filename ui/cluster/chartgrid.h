@@ -21,7 +21,7 @@ class QResizeEvent;
 namespace etcdscope {
 
 /// The charts of a cluster, with one time axis and one cursor for all. The axis begins at the first reading,
-/// until there are more than the span holds. Each member has a line, see memberPen(). The mouse, Left and
+/// until there are more than the span holds. Each member has a line, see penOf(). The mouse, Left and
 /// Right move the cursor, and Space pauses.
 class ChartGrid final : public QWidget
 {
@@ -34,6 +34,10 @@ public:
 
     /// Call this when the history has grown.
     void advance();
+    /// Call this whenever the members may have changed. A single member has no chart of its peers.
+    void updateMembers();
+    /// The pen of a member's line, one pixel wide. A member keeps it for as long as it is in the cluster.
+    [[nodiscard]] QPen penOf(quint64 member) const;
     void setSelected(quint64 member);
     void setSpan(qint64 milliseconds);
     /// While paused, the picture stands still. Recording goes on.
@@ -71,7 +75,7 @@ private:
         std::vector<Reading> peaks; ///< a reading without figures stands for a gap
     };
 
-    [[nodiscard]] const std::vector<Chart> &charts() const;
+    [[nodiscard]] std::vector<Chart> charts() const;
     [[nodiscard]] int columns() const;
     [[nodiscard]] int rows() const;
     [[nodiscard]] const Reading *shownReading() const;
@@ -91,6 +95,7 @@ private:
     const ClusterState &m_state;
     std::vector<Series> m_series;     // the selected member is last
     std::vector<ChartScale> m_scales; // as charts()
+    std::vector<quint64> m_penOwners; // the member that has each pen; 0 = it is free
     quint64 m_selected = 0;
     qint64 m_span = 5 * 60'000;
     qint64 m_begin = 0;  // the left edge
@@ -99,6 +104,7 @@ private:
     bool m_isPaused = false;
     bool m_isAlarming = false;
     bool m_hasMetrics = true;
+    bool m_hasPeers = true;
     bool m_isOverview = false;
 };
 

@@ -2,7 +2,6 @@
 //
 // How a ChartGrid is laid out and drawn.
 #include "ui/cluster/chartgrid.h"
-#include "ui/cluster/chartlegend.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/chartline.h"
@@ -23,6 +22,7 @@
 #include <QRectF>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <cstddef>
 #include <utility>
@@ -34,6 +34,15 @@ namespace {
 constexpr int chartMargin = 8;
 
 } // namespace
+
+QPen ChartGrid::penOf(quint64 member) const
+{
+    constexpr std::array colours{Syntax::Name, Syntax::String, Syntax::Literal, Syntax::Number,
+                                 Syntax::Punctuation};
+    const auto place = size_t(std::ranges::find(m_penOwners, member) - m_penOwners.begin());
+    return {syntaxText(palette(), colours.at(place % colours.size())), 0,
+            place < colours.size() ? Qt::SolidLine : Qt::DashDotLine};
+}
 
 QRect ChartGrid::areaOf(int chart) const
 {
@@ -168,7 +177,7 @@ void ChartGrid::paintLines(QPainter &painter, const QRectF &plot, const Chart &c
     painter.setRenderHint(QPainter::Antialiasing);
     for (const Series &series : m_series) {
         const bool isSelected = series.member == m_selected;
-        QPen pen = memberPen(palette(), m_state, series.member, m_selected);
+        QPen pen = penOf(series.member);
         painter.setPen(pen);
         draw(series, chart.figure, isSelected ? qRound(2 * devicePixelRatioF()) : 1);
         if (!isSelected || !chart.second)
@@ -179,7 +188,7 @@ void ChartGrid::paintLines(QPainter &painter, const QRectF &plot, const Chart &c
     }
     if (const Reading *shown = shownReading(); shown && !std::isnan((*shown)[chart.figure])) {
         painter.setPen(Qt::NoPen);
-        painter.setBrush(palette().link());
+        painter.setBrush(penOf(m_selected).color());
         painter.drawEllipse(pointOf(shown->time, (*shown)[chart.figure]), 2.5, 2.5);
         painter.setBrush(Qt::NoBrush);
     }

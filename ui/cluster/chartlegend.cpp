@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/chartlegend.h"
 
+#include "ui/cluster/chartgrid.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/widgets/accessibility.h"
-#include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QAccessible>
@@ -16,26 +16,13 @@
 #include <QStringList>
 
 #include <algorithm>
-#include <array>
-#include <cstddef>
 
 namespace etcdscope {
 
-QPen memberPen(const QPalette &palette, const ClusterState &state, quint64 member, quint64 selected)
-{
-    if (member == selected)
-        return {palette.color(QPalette::Link), 0};
-    constexpr std::array colours{Syntax::Punctuation, Syntax::String, Syntax::Literal, Syntax::Number};
-    const MemberState *const one = state.find(member);
-    const size_t place = one ? size_t(one - state.members.data()) : 0;
-    return {
-        blended(palette.color(QPalette::Base), syntaxText(palette, colours[place % colours.size()]), 0.85), 0,
-        place < colours.size() ? Qt::SolidLine : Qt::DashDotLine};
-}
-
-ChartLegend::ChartLegend(const ClusterState &state, QWidget *parent)
+ChartLegend::ChartLegend(const ClusterState &state, const ChartGrid &charts, QWidget *parent)
     : QWidget(parent)
     , m_state(state)
+    , m_charts(charts)
 {
     setAccessibleRole(*this, QAccessible::StaticText);
     setObjectName(QStringLiteral("chartLegend"));
@@ -82,7 +69,7 @@ void ChartLegend::paintEvent(QPaintEvent *)
     painter.setLayoutDirection(Qt::LeftToRight);
     int x = std::max(width() - needed, 0);
     for (const MemberState &one : m_state.members) {
-        QPen pen = memberPen(palette(), m_state, one.member.id, m_selected);
+        QPen pen = m_charts.penOf(one.member.id);
         pen.setWidth(one.member.id == m_selected ? 3 : 2);
         pen.setCapStyle(Qt::FlatCap);
         painter.setPen(pen);

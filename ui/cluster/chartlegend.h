@@ -3,18 +3,13 @@
 
 #include "core/cluster/clusterstate.h"
 
-#include <QPalette>
-#include <QPen>
 #include <QWidget>
 
 class QPaintEvent;
 
 namespace etcdscope {
 
-/// Returns the pen of a member's line, one pixel wide. The selected member is blue. Each other one has a
-/// colour by its place in the list, and from the fifth on a pattern too.
-[[nodiscard]] QPen memberPen(const QPalette &palette, const ClusterState &state, quint64 member,
-                             quint64 selected);
+class ChartGrid;
 
 /// Shows each member's name beside a sample of its chart line. If space is short, the names are elided, and
 /// the tooltip has them in full.
@@ -24,8 +19,8 @@ class ChartLegend final : public QWidget
     Q_DISABLE_COPY_MOVE(ChartLegend)
 
 public:
-    /// `state` is borrowed.
-    ChartLegend(const ClusterState &state, QWidget *parent);
+    /// `state` and `charts` are borrowed.
+    ChartLegend(const ClusterState &state, const ChartGrid &charts, QWidget *parent);
 
     /// Call this whenever the members or the selection may have changed.
     void showMembers(quint64 selected);
@@ -35,6 +30,7 @@ protected:
 
 private:
     const ClusterState &m_state;
+    const ChartGrid &m_charts;
     quint64 m_selected = 0;
 };
 

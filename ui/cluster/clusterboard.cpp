@@ -7,13 +7,10 @@
 #include "ui/cluster/chartlegend.h"
 #include "ui/cluster/clustermapview.h"
 #include "ui/cluster/healthpane.h"
-#include "ui/cluster/verdictlabel.h"
-#include "ui/text/cluster/healthtext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/columnpolicy.h"
-#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/layouts.h"
@@ -39,6 +36,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 namespace etcdscope {
 
@@ -47,8 +45,6 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     : m_session(session)
     , m_monitor(monitor)
     , m_state(monitor.state())
-    , m_verdict(new VerdictLabel(QStringLiteral("clusterVerdict"), this))
-    , m_summary(new CutLabel(this))
     , m_pane(new HealthPane(m_state, this))
     , m_work(new NoteLine(Glyph::Information, QStringLiteral("clusterWork"), this))
     , m_metricsNote(new NoteLine(Glyph::Information, QStringLiteral("metricsNote"), this))
@@ -57,8 +53,6 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
 {
     buildMembers(actions);
     setFirstFocus(*this, m_members);
-    m_summary->setObjectName(QStringLiteral("clusterSummary"));
-    m_summary->setForegroundRole(QPalette::PlaceholderText);
     m_work->setContentsMargins(12, 4, 12, 4);
     m_pane->addNote(m_work);
     m_metricsNote->setContentsMargins(12, 4, 12, 4);
@@ -70,10 +64,14 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     m_metricsField->setFixedHeight(fieldHeight(fontMetrics()) + 12);
     m_metricsField->setContentsMargins(12, 6, 12, 6);
     buildCharts(actions);
-    buildLayout(actions);
+    buildLayout();
     m_charts->advance(); // what was recorded before the board was first shown
 
     connect(m_pane, &HealthPane::findingRowsAdded, this, [this] { orderTabsByLayout(*this); });
+    connect(m_pane, &HealthPane::detailsToggled, this, [this] {
+        placePane();
+        m_side->ensureVisible(0, 0);
+    });
     connect(m_members, &GroupedList::activated, actions.showMember, &QAction::trigger);
     connect(m_members, &GroupedList::chosen, this, [this] {
         m_charts->setSelected(selected());
@@ -128,7 +126,8 @@ void ClusterBoard::buildCharts(const ClusterActions &actions)
     QToolButton *const paused = newHeadButton(actions.pause, tools);
     paused->hide(); // it is there to say that the charts stand still, and to end that
     tools->parts().addWidget(paused);
-    m_legend = new ChartLegend(m_state, tools);
+    m_charts = new ChartGrid(m_state, m_chartPanel);
+    m_legend = new ChartLegend(m_state, *m_charts, tools);
     m_shownTime = plainLabel({}, tools);
     m_shownTime->setObjectName(QStringLiteral("chartTime"));
     tools->parts().addWidget(m_legend, 1);
@@ -140,7 +139,6 @@ void ClusterBoard::buildCharts(const ClusterActions &actions)
         *choice, {{tr("Overview"), "chartsOverview"}, {tr("All Charts"), "chartsAll"}}, m_chartChoice));
     m_chartChoice->layout()->setContentsMargins(0, 0, 0, 0);
     tools->parts().addWidget(m_chartChoice);
-    m_charts = new ChartGrid(m_state, m_chartPanel);
     m_charts->setOverview(true);
     m_charts->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_charts->addActions({actions.pause, actions.exportCsv, actions.exportPng});
@@ -156,18 +154,8 @@ void ClusterBoard::buildCharts(const ClusterActions &actions)
     connect(m_charts, &ChartGrid::shownTimeChanged, this, &ClusterBoard::showLegend);
 }
 
-void ClusterBoard::buildLayout(const ClusterActions &actions)
+void ClusterBoard::buildLayout()
 {
-    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
-    head->parts().setContentsMargins(8, 0, 8, 1);
-    head->parts().addWidget(m_verdict);
-    head->parts().addSpacing(4);
-    head->parts().addWidget(m_summary, 1);
-    for (QAction *action : {actions.snapshot, actions.compact, actions.defragment})
-        head->parts().addWidget(m_tools.emplace_back(newHeadButton(action, head)));
-    head->parts().addWidget(
-        newMoreButton(QStringLiteral("clusterMore"), tr("Cluster actions"), actions.clusterMenu(), head));
-
     auto *const lower = new QWidget;
     m_lower = newColumn(lower);
     m_lower->addWidget(m_metricsField);
@@ -189,7 +177,7 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
     grid->addWidget(m_side, 0, 2, 2, 1);
     grid->setColumnStretch(0, 1);
     grid->setRowStretch(1, 1);
-    framePage(*this, {.header = head, .content = content});
+    framePage(*this, {.content = content});
 }
 
 void ClusterBoard::placePane()
@@ -198,7 +186,11 @@ void ClusterBoard::placePane()
     const int paneWidth = std::max(320, 40 * fontMetrics().horizontalAdvance(u'0'));
     const bool isWide = width() >= leastForMembers + paneWidth;
     m_side->setFixedWidth(paneWidth);
-    if (isWide == !m_side->isHidden())
+    // With several members the pane stays, so that a problem does not move the columns.
+    const bool hasSide = isWide && (m_state.members.size() != 1 || !m_pane->isEmpty());
+    m_side->setVisible(hasSide);
+    m_line->setVisible(hasSide);
+    if (std::exchange(m_isWide, isWide) == isWide)
         return;
     QWidget *const focused = QApplication::focusWidget();
     if (isWide)
@@ -206,19 +198,10 @@ void ClusterBoard::placePane()
     else
         m_lower->insertWidget(m_lower->indexOf(m_chartPanel), m_side->takeWidget());
     m_pane->show();
-    m_side->setVisible(isWide);
-    m_line->setVisible(isWide);
     orderTabsByLayout(*this);
     if (m_pane->isAncestorOf(focused))
         focused->setFocus(Qt::OtherFocusReason); // a new parent takes it away
     m_pane->setTall(isWide, paneWidth);
-}
-
-void ClusterBoard::addToHead(QWidget *control)
-{
-    QHBoxLayout &head = static_cast<FrameRow *>(m_verdict->parentWidget())->parts();
-    head.insertWidget(0, control);
-    head.insertSpacing(1, 8);
 }
 
 quint64 ClusterBoard::selected() const
@@ -265,9 +248,12 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
         (finding.severity != Severity::Note || explainsTable ? problems : noteTexts).push_back(text);
     }
     m_pane->showHealth(m_health, std::move(problems), std::move(noteTexts));
-    m_pane->showMap(ClusterMap::of(m_state, m_session.endpointInUse(), m_session.settings().tunnel.kind));
+    m_pane->showMap(m_state.members.size() == 1 ? ClusterMap()
+                                                : ClusterMap::of(m_state, m_session.endpointInUse(),
+                                                                 m_session.settings().tunnel.kind));
+    placePane();
+    m_charts->updateMembers();
     m_charts->setAlarming(m_health.isAlarming());
-    showVerdict();
 
     std::vector<QByteArray> ids;
     for (const MemberState &one : m_state.members)
@@ -301,17 +287,6 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
     m_chartChoice->setVisible(hasMetrics);
 }
 
-void ClusterBoard::showVerdict()
-{
-    m_verdict->showHealth(m_health);
-    QStringList parts;
-    if (m_health.time != 0)
-        parts += tr("checked %1", "2 s ago").arg(HealthText::age(m_health.time));
-    if (const auto &rights = m_session.firstLink()->rights().rights(); rights && !rights->everything)
-        parts += tr("changing members requires the root role");
-    m_summary->setText(parts.join(tr(" · ")));
-}
-
 void ClusterBoard::showLegend()
 {
     m_legend->showMembers(selected());
@@ -322,10 +297,6 @@ void ClusterBoard::showLegend()
 void ClusterBoard::resizeEvent(QResizeEvent *)
 {
     placePane();
-    constexpr int digitsForWords = 125;
-    const bool isNarrow = width() < digitsForWords * fontMetrics().horizontalAdvance(u'0');
-    for (QToolButton *button : m_tools)
-        button->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
 }
 
 void ClusterBoard::keyPressEvent(QKeyEvent *event)

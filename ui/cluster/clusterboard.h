@@ -13,7 +13,6 @@
 class QLabel;
 class QLineEdit;
 class QScrollArea;
-class QToolButton;
 class QVBoxLayout;
 
 namespace etcdscope {
@@ -24,9 +23,8 @@ class GroupedList;
 class HealthPane;
 class NoteLine;
 class Session;
-class VerdictLabel;
 
-/// The cluster at a glance: the verdict, a row for each member, the charts, and a HealthPane. The pane is at
+/// The Members view: a row for each member, the charts, and a HealthPane. The pane is at
 /// the right, or in a narrow window above the charts, so that nothing in it moves the members.
 class ClusterBoard final : public QWidget
 {
@@ -42,8 +40,6 @@ public:
     /// Says how maintenance stands, with a link to its page. Empty = there is none.
     void setWork(const QString &headline);
     [[nodiscard]] HealthPane &pane() const { return *m_pane; }
-    /// Takes a control, and puts it first in the head row.
-    void addToHead(QWidget *control);
     [[nodiscard]] const Health &health() const { return m_health; }
     [[nodiscard]] quint64 selected() const; ///< 0 = no member
     void select(quint64 member);
@@ -63,9 +59,8 @@ protected:
 private:
     void buildMembers(const ClusterActions &actions);
     void buildCharts(const ClusterActions &actions);
-    void buildLayout(const ClusterActions &actions);
+    void buildLayout();
     void placePane();
-    void showVerdict();
     void showLegend();
 
     const Session &m_session;
@@ -73,22 +68,20 @@ private:
     const ClusterState &m_state;
     Health m_health;
     ClusterGraph m_graph; // of m_state, as of the last refresh()
-    VerdictLabel *m_verdict;
-    QLabel *m_summary;
     HealthPane *m_pane;
     GroupedList *m_members = nullptr;
     NoteLine *m_work;
     NoteLine *m_metricsNote;
     QLineEdit *m_metricsField;
     QWidget *m_chartPanel;
-    std::vector<QToolButton *> m_tools; // in a narrow window they keep only their icons
-    QScrollArea *m_side = nullptr;      // has the pane in a wide window
-    QVBoxLayout *m_lower = nullptr;     // has the charts, and the pane in a narrow window
-    QWidget *m_line = nullptr;          // beside m_side
+    QScrollArea *m_side = nullptr;  // has the pane in a wide window
+    QVBoxLayout *m_lower = nullptr; // has the charts, and the pane in a narrow window
+    QWidget *m_line = nullptr;      // beside m_side
     QWidget *m_chartChoice = nullptr;
     ChartLegend *m_legend = nullptr;
     QLabel *m_shownTime = nullptr;
     ChartGrid *m_charts = nullptr;
+    bool m_isWide = true;
 };
 
 } // namespace etcdscope

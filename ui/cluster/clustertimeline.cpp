@@ -5,62 +5,32 @@
 #include "core/timeline/timelinerecorder.h"
 #include "ui/cluster/healthpane.h"
 #include "ui/timeline/timelinepage.h"
-#include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
-#include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/clocktext.h"
 
-#include <QAbstractButton>
 #include <QAction>
-#include <QButtonGroup>
 #include <QDateTime>
-#include <QHBoxLayout>
-#include <QPushButton>
 #include <QStringList>
 
 #include <algorithm>
 #include <array>
 #include <map>
-#include <utility>
 
 namespace etcdscope {
 
 ClusterTimeline::ClusterTimeline(OpenTabs &openTabs, Session &session, SessionObservers &observers,
-                                 ActionRegistry &registry, QAction *showMembers, QWidget &workspace)
+                                 ActionRegistry &registry, QWidget &workspace)
     : QObject(&workspace)
     , m_recorder(observers.recorder())
-    , m_showMembers(showMembers)
     , m_show(registry.add(&workspace,
                           {.id = "timeline.show", .text = tr("Show &Timeline"), .group = tr("Timeline")}))
     , m_page(new TimelinePage(openTabs, session, observers, registry, &workspace))
-    , m_verdict(new VerdictLabel(QStringLiteral("timelineVerdict"), m_page))
 {
     m_page->hide();
-    m_page->addToHead(m_verdict);
-    m_page->addToHead(newSwitch(true, m_page));
-    m_page->notice().setObjectName(QStringLiteral("timelineFinding"));
-    m_page->notice().setClosable(false);
     ActionRegistry::offerOnAllPages({m_show});
     m_show->setIcon(glyphIcon(Glyph::Clock));
-    connect(m_show, &QAction::triggered, this, [this] { emit pageRequested(m_page); });
-}
-
-/// Creates a Members | Timeline switch. Each of the two pages has its own, with that page's button checked.
-QWidget *ClusterTimeline::newSwitch(bool isOnTimeline, QWidget *parent)
-{
-    auto *const control = new QWidget(parent);
-    auto *const group = new QButtonGroup(control);
-    control->setLayout(newSegments(
-        *group, {{tr("Members"), "clusterShowMembers"}, {tr("Timeline"), "clusterShowTimeline"}}, control));
-    control->layout()->setContentsMargins(0, 0, 0, 0);
-    QAbstractButton *const own = group->button(isOnTimeline ? 1 : 0);
-    own->setChecked(true);
-    connect(group->button(isOnTimeline ? 0 : 1), &QAbstractButton::clicked, this, [this, own, isOnTimeline] {
-        own->setChecked(true);
-        (isOnTimeline ? m_showMembers : m_show)->trigger();
-    });
-    return control;
+    connect(m_show, &QAction::triggered, this, &ClusterTimeline::viewRequested);
 }
 
 void ClusterTimeline::setRecentEventsPane(HealthPane &pane)
@@ -72,30 +42,7 @@ void ClusterTimeline::setRecentEventsPane(HealthPane &pane)
     });
 }
 
-void ClusterTimeline::refresh(const Health &health, const std::vector<FindingText> &findings)
-{
-    if (!m_page->isVisible())
-        return showRecent();
-    m_verdict->showHealth(health);
-    MessageBar &notice = m_page->notice();
-    if (findings.empty() || findings.front().finding.severity == Severity::Note)
-        return notice.dismiss();
-    const FindingText former = std::exchange(m_worst, findings.front());
-    // Leave an unchanged notice alone. Showing it again would announce it again, and take its buttons' focus.
-    if (!notice.isHidden() && former.headline == m_worst.headline && former.step == m_worst.step &&
-        former.finding.severity == m_worst.finding.severity)
-        return;
-    notice.showMessage(m_worst.finding.severity, m_worst.headline, m_worst.advice);
-    if (m_worst.step != FindingText::Step::None)
-        connect(notice.addButton(m_worst.button(), QStringLiteral("findingStep")), &QPushButton::clicked,
-                this, [this] { emit stepChosen(FindingText(m_worst)); });
-    if (const FindingText usage{{}, {}, FindingText::Step::ShowUsage};
-        m_worst.step == FindingText::Step::Recover)
-        connect(notice.addButton(usage.button(), QStringLiteral("findingUsage")), &QPushButton::clicked, this,
-                [this, usage] { emit stepChosen(usage); });
-}
-
-void ClusterTimeline::showRecent()
+void ClusterTimeline::refresh()
 {
     using enum TimelineEvent::Kind;
     constexpr qint64 lately = 6 * 3'600'000;

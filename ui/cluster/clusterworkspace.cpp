@@ -14,6 +14,7 @@
 #include "ui/cluster/memberpage.h"
 #include "ui/cluster/replacememberpage.h"
 #include "ui/cluster/snapshotworkspace.h"
+#include "ui/cluster/verdictbar.h"
 #include "ui/datadir/quorumguide.h"
 #include "ui/objects/objectchecktool.h"
 #include "ui/text/cluster/alerttext.h"
@@ -61,10 +62,9 @@ ClusterWorkspace::ClusterWorkspace(OpenTabs &openTabs, Session &session, Session
     setObjectName(QStringLiteral("clusterWorkspace"));
     framePage(*this, {.content = m_sheets});
     buildActions(registry);
-    m_timeline = new ClusterTimeline(m_openTabs, session, observers, registry, m_actions.showBoard, *this);
+    m_timeline = new ClusterTimeline(m_openTabs, session, observers, registry, *this);
     m_actions.saveReport = m_timeline->page()->reportAction();
-    connect(m_timeline, &ClusterTimeline::pageRequested, this, &ClusterWorkspace::showPage);
-    connect(m_timeline, &ClusterTimeline::stepChosen, this, &ClusterWorkspace::takeStep);
+    connect(m_timeline, &ClusterTimeline::viewRequested, this, [this] { showView(View::Timeline); });
     m_tools = new MaintenanceTools(m_openTabs, session, m_monitor, m_usage, *m_target, *m_sheets, m_actions,
                                    registry);
     connect(m_tools, &MaintenanceTools::pageRequested, this, &ClusterWorkspace::showPage);
@@ -171,9 +171,12 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
                                       std::bind_front(historyAsCsv, state().members));
                          }),
         .exportPng = add("exportPng", tr("Export Charts as P&NG…"), Local, exportPng)};
-    ActionRegistry::offerOnAllPages({m_actions.add, m_actions.compareHashes, m_actions.findDifferingKeys,
-                                     m_actions.recoverQuorum, m_actions.readLocally, m_actions.metrics,
-                                     m_actions.exportCsv, m_actions.exportPng});
+    QAction *const traffic =
+        add("showTraffic", tr("Show Tr&affic"), Local, [this] { showView(View::Traffic); });
+    ActionRegistry::offerOnAllPages({traffic, m_actions.add, m_actions.compareHashes,
+                                     m_actions.findDifferingKeys, m_actions.recoverQuorum,
+                                     m_actions.readLocally, m_actions.metrics, m_actions.exportCsv,
+                                     m_actions.exportPng});
     m_actions.readLocally->setCheckable(true);
     m_actions.pause->setCheckable(true);
     m_actions.add->setIcon(glyphIcon(Glyph::Add));
@@ -195,7 +198,7 @@ void ClusterWorkspace::showItem(const Destination &destination)
     if (!to)
         return;
     if (to->task == Task::Timeline)
-        return showPage(m_timeline->page());
+        return showView(View::Timeline);
     QAction *const action = to->task == Task::Compact      ? m_actions.compact
                             : to->task == Task::Defragment ? m_actions.defragment
                             : to->task == Task::Recover    ? m_actions.recover
@@ -218,20 +221,44 @@ bool ClusterWorkspace::isV3() const
 
 ClusterBoard &ClusterWorkspace::board()
 {
-    if (!m_board) {
-        m_board = new ClusterBoard(m_session, m_monitor, m_actions);
-        m_board->pane().addNote(m_objectCheck->newOffer(m_board));
-        m_timeline->setRecentEventsPane(m_board->pane());
-        m_board->addToHead(m_timeline->newSwitch(m_board));
-        m_sheets->setPage(m_board);
-        if (m_front)
-            m_sheets->setPage(m_front);
-        connect(m_board, &ClusterBoard::selectionChanged, this, &ClusterWorkspace::updateActions);
-        connect(&m_board->pane(), &HealthPane::stepChosen, this, &ClusterWorkspace::takeStep);
-        connect(m_board, &ClusterBoard::metricsAddressesEntered, this,
-                &ClusterWorkspace::setMetricsAddresses);
-    }
+    if (!m_board)
+        buildViews();
     return *m_board;
+}
+
+void ClusterWorkspace::buildViews()
+{
+    m_views = new ClusterViews(m_actions);
+    m_board = new ClusterBoard(m_session, m_monitor, m_actions);
+    HealthPane &pane = m_board->pane();
+    pane.addNote(m_objectCheck->newOffer(m_board));
+    m_timeline->setRecentEventsPane(pane);
+    // Each is added even if something else is in front, so that it has an owner.
+    m_views->showView(View::Members, m_board);
+    m_sheets->setPage(m_views);
+    placeFront();
+    connect(m_board, &ClusterBoard::selectionChanged, this, &ClusterWorkspace::updateActions);
+    connect(m_board, &ClusterBoard::metricsAddressesEntered, this, &ClusterWorkspace::setMetricsAddresses);
+    connect(&pane, &HealthPane::stepChosen, this, &ClusterWorkspace::takeStep);
+
+    // The keyboard focus stays on the switch or the link.
+    const auto switchTo = [this](View view) {
+        m_view = view;
+        placeFront();
+        refresh();
+    };
+    const VerdictBar *const verdict = &m_views->verdict();
+    const auto revealPane = [switchTo](bool isOpen) {
+        if (isOpen)
+            switchTo(View::Members);
+    };
+    connect(m_views, &ClusterViews::viewChosen, this, switchTo);
+    connect(verdict, &VerdictBar::stepChosen, this, &ClusterWorkspace::takeStep);
+    connect(verdict, &VerdictBar::problemsRequested, this, [switchTo] { switchTo(View::Members); });
+    connect(verdict, &VerdictBar::checksToggled, this, revealPane);
+    connect(verdict, &VerdictBar::notesToggled, this, revealPane);
+    connect(verdict, &VerdictBar::checksToggled, &pane, &HealthPane::setChecksOpen);
+    connect(verdict, &VerdictBar::notesToggled, &pane, &HealthPane::setNotesOpen);
 }
 
 const MemberState *ClusterWorkspace::selected() const
@@ -262,7 +289,7 @@ void ClusterWorkspace::keyPressEvent(QKeyEvent *event)
 
 void ClusterWorkspace::focusFirst()
 {
-    QWidget *const page = m_front ? m_front : &board();
+    QWidget *const page = m_front ? m_front : contentOf(m_view);
     (m_sheets->sheet() ? m_sheets->sheet() : page)->setFocus(Qt::OtherFocusReason);
 }
 
@@ -301,7 +328,12 @@ void ClusterWorkspace::refresh()
         return updateActions();
     board().refresh(m_usage ? m_usage->notes() : std::vector<ClusterFinding>());
     board().setWork(m_tools->headline());
-    m_timeline->refresh(board().health(), board().pane().problems());
+    m_timeline->refresh();
+    const HealthPane &pane = board().pane();
+    m_views->verdict().showHealth(state(), board().health(), pane.problems(), pane.noteCount());
+    const auto &rights = m_session.firstLink()->rights().rights();
+    m_views->verdict().setRemark(
+        rights && !rights->everything ? tr("Changing members requires the root role.") : QString());
     updateActions();
     for (const MemberState &one : state().members) {
         if (!m_awaitedPeer.isEmpty() && one.member.peerUrls.contains(m_awaitedPeer)) {
@@ -371,7 +403,7 @@ void ClusterWorkspace::updateActions()
                                         {selected() && selected()->member.isLearner,
                                          tr("Remove the learner, and add a new one.")},
                                         {state().voterCount() < 2, tr("There is no other voting member.")}});
-    offer(m_actions.showBoard, {{!m_front, tr("All members are shown.")}});
+    offer(m_actions.showBoard, {{!m_front && m_view == View::Members, tr("All members are shown.")}});
     for (QAction *action : {m_actions.showMember, m_actions.copyId, m_actions.copyPeerUrl})
         offer(action, {nobody});
     offer(m_actions.copyClientUrl, {nobody,

@@ -3,6 +3,7 @@
 
 #include "core/cluster/clustermonitor.h"
 #include "ui/cluster/clusteractions.h"
+#include "ui/cluster/clusterviews.h"
 #include "ui/workspace/alertingworkspace.h"
 #include "ui/workspace/workspacespec.h"
 
@@ -72,6 +73,8 @@ private:
         QString clientUrl;
     };
 
+    using View = ClusterViews::View;
+
     void buildActions(ActionRegistry &registry);
     [[nodiscard]] ClusterBoard &board();
     [[nodiscard]] const MemberState *selected() const;
@@ -79,7 +82,12 @@ private:
     void followSession();
     void refresh();
     void updateActions();
-    void showPage(QWidget *page);
+    void buildViews();
+    void showView(View view) { showFront(nullptr, view); }
+    void showPage(QWidget *page) { showFront(page, View::Members); }
+    void showFront(QWidget *page, View view);
+    void placeFront();
+    [[nodiscard]] QWidget *contentOf(View view);
     void showMember(bool isShown);
     [[nodiscard]] QString startCommand(const MemberState &one) const;
     void takeStep(const FindingText &finding);
@@ -103,8 +111,11 @@ private:
     MaintenanceTools *m_tools = nullptr;
     ObjectCheckTool *m_objectCheck = nullptr;
     ClusterTimeline *m_timeline = nullptr;
-    QWidget *m_front = nullptr;      // the page in place of the board
-    ClusterBoard *m_board = nullptr; // both are made when they are needed
+    View m_view = View::Members;
+    QWidget *m_front = nullptr;      // the page in place of the views
+    ClusterViews *m_views = nullptr; // these are made when they are needed
+    ClusterBoard *m_board = nullptr;
+    QWidget *m_traffic = nullptr;
     MemberPage *m_page = nullptr;
     ReplaceMemberPage *m_replacement = nullptr;
     DiffPage *m_diff = nullptr; // made when it is needed

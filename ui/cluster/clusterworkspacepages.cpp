@@ -6,6 +6,7 @@
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/cluster/memberpage.h"
 #include "ui/timeline/timelinepage.h"
+#include "ui/traffic/trafficview.h"
 #include "ui/workspace/sheet.h"
 #include "ui/workspace/sheetstack.h"
 
@@ -23,15 +24,31 @@ void ClusterWorkspace::showMember(bool isShown)
     showPage(m_opened != 0 ? m_page : nullptr);
 }
 
-/// Shows `page` in front. Null shows the overview of the members, board().
-void ClusterWorkspace::showPage(QWidget *page)
+QWidget *ClusterWorkspace::contentOf(View view)
 {
-    QWidget *const usual = &board();
+    ClusterBoard &members = board(); // which builds the frame of all views
+    if (view == View::Traffic && !m_traffic)
+        m_traffic = new TrafficView(m_session, m_usage, m_views);
+    return view == View::Members ? &members : view == View::Traffic ? m_traffic : m_timeline->page();
+}
+
+/// Shows m_front, or else m_view. The keyboard focus is left alone.
+void ClusterWorkspace::placeFront()
+{
+    QWidget *const content = contentOf(m_view);
+    m_views->showView(m_view, content);
+    m_sheets->setPage(m_front ? m_front : m_views);
+}
+
+/// Shows `page` in front. Null shows `view`.
+void ClusterWorkspace::showFront(QWidget *page, View view)
+{
+    m_view = view;
     m_front = page;
     if (page != m_page)
         m_opened = 0;
-    m_sheets->setPage(page ? page : usual);
-    if (page && m_sheets->sheet())
+    placeFront();
+    if ((page || view != View::Members) && m_sheets->sheet())
         m_sheets->sheet()->putAside();
     refresh();
     focusFirst();
@@ -40,7 +57,7 @@ void ClusterWorkspace::showPage(QWidget *page)
 void ClusterWorkspace::bringToFront(const QWidget &part)
 {
     if (TimelinePage *const page = m_timeline->page(); page->isAncestorOf(&part) && !page->isVisible())
-        showPage(page);
+        showView(View::Timeline);
 }
 
 QJsonObject ClusterWorkspace::saveState() const
@@ -48,8 +65,8 @@ QJsonObject ClusterWorkspace::saveState() const
     QJsonObject state;
     if (!m_metricsText.isEmpty())
         state[u"metrics"] = m_metricsText;
-    if (m_front == m_timeline->page())
-        state[u"page"] = QLatin1String("timeline");
+    if (m_view != View::Members)
+        state[u"page"] = QLatin1String(m_view == View::Traffic ? "traffic" : "timeline");
     if (const QJsonObject timeline = m_timeline->page()->saveState(); !timeline.isEmpty())
         state[u"timeline"] = timeline;
     return state;
@@ -59,11 +76,14 @@ void ClusterWorkspace::restoreState(const QJsonObject &state)
 {
     setMetricsAddresses(state[u"metrics"].toString());
     m_timeline->page()->restoreState(state[u"timeline"].toObject());
-    if (state[u"page"].toString() != u"timeline")
+    const QString page = state[u"page"].toString();
+    if (page != u"traffic" && page != u"timeline")
         return;
-    // showPage() is not used here, because it would take the keyboard focus from the visible workspace.
-    m_front = m_timeline->page();
-    m_sheets->setPage(m_front);
+    // showView() is not used here, because it would take the keyboard focus from the visible workspace.
+    m_view = page == u"traffic" ? View::Traffic : View::Timeline;
+    m_front = nullptr;
+    if (m_views)
+        placeFront();
     refresh();
 }
 

@@ -57,7 +57,7 @@ public:
     [[nodiscard]] QPushButton *button() const { return m_button; }
     [[nodiscard]] QPushButton *usageButton() const { return m_usage; }
 
-    void setFinding(const FindingText &text, bool offersUsage)
+    void setFinding(const FindingText &text, bool hasButton, bool offersUsage)
     {
         m_headline->setText(text.headline);
         m_advice->setText(text.source.isEmpty() ? text.advice : text.advice + u'\n' + text.source);
@@ -69,7 +69,7 @@ public:
         }
         m_button->setText(text.button());
         m_button->setAccessibleDescription(text.headline);
-        m_button->setVisible(text.step != FindingText::Step::None);
+        m_button->setVisible(hasButton && text.step != FindingText::Step::None);
         m_usage->setVisible(offersUsage && text.step == FindingText::Step::Recover);
         fitSteps();
         if (std::exchange(m_severity, text.finding.severity) != text.finding.severity)
@@ -104,8 +104,8 @@ private:
     void fitSteps()
     {
         const int needed = m_button->sizeHint().width() + m_steps->spacing() + m_usage->sizeHint().width();
-        const bool fits =
-            m_usage->isHidden() || needed <= rect().marginsRemoved(layout()->contentsMargins()).width();
+        const bool fits = m_usage->isHidden() || m_button->isHidden() ||
+                          needed <= rect().marginsRemoved(layout()->contentsMargins()).width();
         m_steps->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     }
 
@@ -167,10 +167,7 @@ void FindingList::showRows()
         FindingText shown = m_findings[i];
         if (i > 0 && shown.advice == m_findings[i - 1].advice)
             shown.advice.clear();
-        m_rows[i]->setFinding(shown, m_offersUsage);
-        setButtonRole(*m_rows[i]->button(), i == 0 && shown.finding.severity == Severity::Critical
-                                                ? ButtonRole::Main
-                                                : ButtonRole::Ordinary);
+        m_rows[i]->setFinding(shown, i > 0 || !m_listsProblems, m_listsProblems);
     }
 }
 

@@ -24,8 +24,8 @@ public:
 
     void setFindings(std::vector<FindingText> findings);
     [[nodiscard]] const std::vector<FindingText> &findings() const { return m_findings; }
-    /// A full database also gets the step Show Usage.
-    void offerUsage() { m_offersUsage = true; }
+    /// The first finding gets no button, because the VerdictBar has it. A full database gets Show Usage.
+    void setListsProblems() { m_listsProblems = true; }
 
 signals:
     void stepChosen(const etcdscope::FindingText &finding);
@@ -36,7 +36,7 @@ private:
     std::vector<FindingText> m_findings;
     std::vector<FindingRow *> m_rows; // used again, so that the focus stays
     QVBoxLayout *m_layout;
-    bool m_offersUsage = false;
+    bool m_listsProblems = false;
 };
 
 } // namespace etcdscope

@@ -19,11 +19,11 @@ namespace etcdscope {
 
 class ClusterMapView;
 class FindingList;
-class PaneSection;
+class NoteLine;
 struct ClusterMap;
 
-/// The map and the problems of a cluster, followed by three sections that fold: checks, notes and recent
-/// events. A click on a check shows its evidence for each member.
+/// The map and the problems of a cluster, and its recent events. The checks and the notes are hidden until
+/// they are asked for. A click on a check shows its evidence for each member.
 class HealthPane final : public QWidget
 {
     Q_OBJECT
@@ -39,19 +39,25 @@ public:
     /// Both lists are sorted worst first.
     void showHealth(const Health &health, std::vector<FindingText> problems, std::vector<FindingText> notes);
     [[nodiscard]] const std::vector<FindingText> &problems() const;
-    /// `events` is a summary such as "1 restart, 2 leader changes"; empty hides the section. `latest` is the
+    [[nodiscard]] int noteCount() const;
+    void setChecksOpen(bool isOpen);
+    void setNotesOpen(bool isOpen);
+    /// Whether there is nothing to show but the map.
+    [[nodiscard]] bool isEmpty() const;
+    /// `events` is a summary such as "1 restart, 2 leader changes"; empty hides the line. `latest` is the
     /// formatted time of the last event.
     void showRecent(const QString &events, const QString &latest);
-    /// Takes ownership of `note`, and shows it between the problems and the checks.
+    /// Takes ownership of `note`, and shows it below the problems.
     void addNote(QWidget *note);
-    /// A tall pane has the map above the problems. Otherwise the map is beside them, `mapWidth` wide. A tall
-    /// pane also expands the checks while there is no problem, unless the user has toggled them.
+    /// A tall pane has the map above the problems. Otherwise the map is beside them, `mapWidth` wide.
     void setTall(bool isTall, int mapWidth);
 
 signals:
     void stepChosen(const etcdscope::FindingText &finding);
     void timelineRequested();
     void metricsRequested();
+    /// The checks or the notes were opened or closed.
+    void detailsToggled();
     /// New findings were added. The owner has to put their buttons into the tab order.
     void findingRowsAdded();
 
@@ -60,13 +66,11 @@ private:
     [[nodiscard]] QWidget *newMapPanel();
     void showChecks(const Health &health);
     void showEvidence(const Health &health);
-    void autoExpandChecks();
 
     const ClusterState &m_state;
-    QLabel *m_title;
     FindingList *m_problems;
     FindingList *m_notes;
-    QLabel *m_recent;
+    NoteLine *m_recent;
     QLabel *m_evidence;
     ClusterMapView *m_map;
     QPushButton *m_setMetrics;
@@ -75,13 +79,10 @@ private:
     QBoxLayout *m_parts = nullptr; // holds the map, a separator line, and m_column
     QVBoxLayout *m_column = nullptr;
     QVBoxLayout *m_checks = nullptr;
-    PaneSection *m_checkSection = nullptr;
-    PaneSection *m_noteSection = nullptr;
-    PaneSection *m_recentSection = nullptr;
+    QWidget *m_checkList = nullptr;
     std::vector<QToolButton *> m_buttons; // in the order of Health::Kind
     std::optional<size_t> m_opened;
-    bool m_isTall = true;
-    bool m_hasUserChosen = false;
+    bool m_areNotesOpen = false;
 };
 
 } // namespace etcdscope

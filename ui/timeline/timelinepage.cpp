@@ -18,7 +18,6 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/listandpage.h"
-#include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/clocktext.h"
@@ -122,22 +121,22 @@ void TimelinePage::buildActions(ActionRegistry &registry)
 void TimelinePage::buildParts(ActionRegistry &registry)
 {
     setObjectName(QStringLiteral("timelinePage"));
-    m_head = new FrameRow(FrameRow::Kind::Head, this);
-    m_span = new SpanChooser(m_session != nullptr, m_head);
-    m_since = new CutLabel(m_head);
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    m_span = new SpanChooser(m_session != nullptr, head);
+    m_since = new CutLabel(head);
     m_since->setObjectName(QStringLiteral("timelineSince"));
     m_since->setFallback({});
     m_since->setForegroundRole(QPalette::PlaceholderText);
-    m_logBar = new LogBar(m_logs, registry, m_head);
-    m_reportButton = newHeadButton(m_report, m_head);
-    m_head->parts().setContentsMargins(8, 0, 8, 1);
-    m_head->parts().addWidget(m_span->button());
-    m_head->parts().addSpacing(4);
-    m_head->parts().addWidget(m_since, 1);
-    m_head->parts().addWidget(m_logBar);
-    m_head->parts().addWidget(m_reportButton);
-    m_head->parts().addWidget(newMoreButton(QStringLiteral("timelineMore"), tr("Timeline actions"),
-                                            {m_logBar->pasteAction(), m_requests, m_back, m_find}, m_head));
+    m_logBar = new LogBar(m_logs, registry, head);
+    m_reportButton = newHeadButton(m_report, head);
+    head->parts().setContentsMargins(8, 0, 8, 1);
+    head->parts().addWidget(m_span->button());
+    head->parts().addSpacing(4);
+    head->parts().addWidget(m_since, 1);
+    head->parts().addWidget(m_logBar);
+    head->parts().addWidget(m_reportButton);
+    head->parts().addWidget(newMoreButton(QStringLiteral("timelineMore"), tr("Timeline actions"),
+                                          {m_logBar->pasteAction(), m_requests, m_back, m_find}, head));
 
     const QList<QAction *> ofMoment = m_keys ? QList{m_keys} : QList<QAction *>();
     m_charts = new TimelineCharts(this);
@@ -154,8 +153,7 @@ void TimelinePage::buildParts(ActionRegistry &registry)
     m_parts->splitter().setSizes({732, 488});
 
     QWidget *const content = stacked({m_charts, m_parts}, m_parts, this);
-    m_notice = new MessageBar(this);
-    framePage(*this, {.header = m_head, .notices = {m_notice, m_logBar->messageBar()}, .content = content});
+    framePage(*this, {.header = head, .notices = {m_logBar->messageBar()}, .content = content});
     m_usualState = saveState();
 }
 
@@ -195,12 +193,6 @@ void TimelinePage::connectParts()
             [this] { m_span->isZoomedIn() ? m_span->zoomOut() : m_logBar->addFileAction()->trigger(); });
     connect(m_page, &MomentPage::revisionClicked, this, &TimelinePage::showKeysAt);
     connect(m_page, &MomentPage::backRequested, this, &TimelinePage::closeDetailsPane);
-}
-
-void TimelinePage::addToHead(QWidget *control)
-{
-    m_head->parts().insertWidget(0, control);
-    m_head->parts().insertSpacing(1, 8);
 }
 
 void TimelinePage::extendSpanBackTo(qint64 time)
@@ -405,7 +397,7 @@ void TimelinePage::hideEvent(QHideEvent *)
 void TimelinePage::resizeEvent(QResizeEvent *)
 {
     constexpr int linesForTwoCharts = 28;
-    constexpr int linesForFourCharts = 50;
+    constexpr int linesForFourCharts = 44;
     constexpr int digitsForWords = 135;
     const int lines = height() / fontMetrics().height();
     m_charts->setMaxCharts(lines < linesForTwoCharts ? 1 : lines < linesForFourCharts ? 2 : 4);

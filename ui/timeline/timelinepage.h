@@ -20,11 +20,9 @@ class CutLabel;
 
 class ActionRegistry;
 class EventList;
-class FrameRow;
 class ListAndPage;
 class LogBar;
 class LogSet;
-class MessageBar;
 class MomentPage;
 class OpenTabs;
 class PastKeys;
@@ -55,11 +53,6 @@ public:
     void extendSpanBackTo(qint64 time);
     /// "Save Report…". The report covers span(), or all time if the page is hidden.
     [[nodiscard]] QAction *reportAction() const { return m_report; }
-
-    /// Takes ownership of `control`, and inserts it at the start of the header row.
-    void addToHead(QWidget *control);
-    /// A message bar below the header, which only the page's owner fills.
-    [[nodiscard]] MessageBar &notice() const { return *m_notice; }
 
     /// The time range and the chart order that the user has chosen; empty if both are the defaults.
     [[nodiscard]] QJsonObject saveState() const;
@@ -107,8 +100,6 @@ private:
     QAction *m_report = nullptr;
     PastKeys *m_past = nullptr;
     SpanChooser *m_span = nullptr;
-    MessageBar *m_notice = nullptr;
-    FrameRow *m_head = nullptr;
     CutLabel *m_since = nullptr;
     QToolButton *m_reportButton = nullptr;
     LogBar *m_logBar = nullptr;

@@ -78,8 +78,7 @@ private slots:
         QVERIFY(m_server.restart());
         ETCDSCOPE_SOON(w->says("clusterRecent", "1 restart"));
         QCOMPARE(page()->span().end, whenHidden.end);
-        QVERIFY(w->click("recentToggle") && w->click("clusterRecentLink") &&
-                w->select("timelineEvents", "restarted"));
+        QVERIFY(w->click("clusterRecentLink") && w->select("timelineEvents", "restarted"));
         QVERIFY(w->says("timelineTitle", "restarted"));
     }
 
@@ -269,7 +268,7 @@ private slots:
                                  u"timelineChart1"_s, u"timelineFind"_s, u"timelineEvents"_s};
         QStringList reached;
         w->part("clusterShowTimeline")->setFocus();
-        for (int i = 0; i < 20 && !reached.contains(wanted.last()); ++i) {
+        for (int i = 0; i < 30 && !reached.contains(wanted.last()); ++i) {
             QTest::keyClick(w->window.focusWidget(), Qt::Key_Tab);
             if (wanted.contains(w->window.focusWidget()->objectName()))
                 reached += w->window.focusWidget()->objectName();
@@ -303,7 +302,7 @@ private slots:
         bool fits = true;
         for (int i = 0; i < 100 && fits; ++i)
             small.etcdctl({"put", "/large", QByteArray(5'000, 'x')}, {}, &fits);
-        ETCDSCOPE_SOON(w->says("timelineFinding", "NOSPACE") && w->part("findingUsage"));
+        ETCDSCOPE_SOON(w->says("clusterVerdict", "NOSPACE") && w->has("timelinePage"));
         QVERIFY(w->click("findingStep") && w->has("planConfirm"));
         w.reset();
     }

@@ -30,6 +30,7 @@ etcdscope_tests(
   transactions
   ui_text
   ui_cluster
+  ui_traffic
   usage
   ui_usage
   ui_access

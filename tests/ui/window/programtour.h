@@ -253,6 +253,10 @@ protected:
         QVERIFY(trigger("view.cluster") && trigger("maintenance.defragment") && click("planConfirm") &&
                 waitFor("runTitle"));
         look("maintenance");
+        QVERIFY(trigger("cluster.showTraffic"));
+        look("the traffic");
+        QVERIFY(trigger("cluster.showBoard") && click("checksToggle"));
+        look("the checks");
         QVERIFY(trigger("timeline.show") && waitFor("timelineEvents"));
         look("the timeline");
         selectRows(0);

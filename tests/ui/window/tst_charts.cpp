@@ -6,7 +6,6 @@
 #include "tests/ui/window/clusterfixture.h"
 #include "tests/ui/window/drivenwindow.h"
 #include "ui/cluster/chartgrid.h"
-#include "ui/cluster/chartlegend.h"
 #include "ui/leases/leasechart.h"
 #include "ui/text/cluster/chartscale.h"
 #include "ui/widgets/palette.h"
@@ -119,11 +118,31 @@ private slots:
         w->window.resize(911, 600);
         ETCDSCOPE_SOON(w->part<QToolButton>("maintenance.compactButton")->toolButtonStyle() ==
                        Qt::ToolButtonIconOnly);
+    }
+
+    void aMemberKeepsItsColour()
+    {
+        ClusterState cluster;
+        cluster.isListed = true;
+        ChartGrid charts(cluster, nullptr);
+        const auto list = [&](std::initializer_list<quint64> ids) {
+            cluster.members.clear();
+            for (const quint64 id : ids)
+                cluster.members.emplace_back().member.id = id;
+            charts.updateMembers();
+        };
+        list({2, 3, 4});
+        const QPen third = charts.penOf(3);
+        const QPen fourth = charts.penOf(4);
+        charts.setSelected(4);
+        list({3, 4});
+        list({1, 3, 4, 5, 6});
+        QCOMPARE(charts.penOf(3), third);
+        QCOMPARE(charts.penOf(4), fourth);
         QSet<QRgb> colours;
-        for (const MemberState &one : state().members)
-            colours +=
-                memberPen(lightPalette(), state(), one.member.id, state().members[1].member.id).color().rgb();
-        QCOMPARE(colours.size(), 3);
+        for (const MemberState &one : cluster.members)
+            colours += charts.penOf(one.member.id).color().rgb();
+        QCOMPARE(colours.size(), 5);
     }
 
     void theScaleOfALeaseFitsItsTime()

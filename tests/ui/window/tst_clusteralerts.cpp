@@ -203,7 +203,8 @@ private slots:
         QCOMPARE(tabWord(), QString());
 
         QVERIFY(w->trigger("view.cluster") && w->trigger("cluster.compareHashes"));
-        ETCDSCOPE_SOON(w->says("clusterVerdict", "1 of 3 member") && w->says("check.reads", "1 of 3"));
+        ETCDSCOPE_SOON(w->says("clusterVerdict", "1 of 3 member") && !w->says("clusterVerdict", "may fail"));
+        QVERIFY(w->click("checksToggle") && w->says("check.reads", "1 of 3"));
         ETCDSCOPE_SOON(w->says("clusterMessage", "Nothing was compared"));
         QVERIFY(w->says("clusterMessage", "m3: unreachable") && !w->says("clusterMessage", "same data"));
 

@@ -109,10 +109,12 @@ private slots:
         const auto placeOf = [this](const char *name) {
             return QRect(part(name)->mapTo(m_run->window, QPoint()), part(name)->size());
         };
-        QVERIFY(placeOf("clusterMap").bottom() < placeOf("checksToggle").top());
+        part<QAbstractButton>("checksToggle")->click();
+        QTRY_VERIFY(placeOf("clusterMap").bottom() < placeOf("check.reachable").top());
         m_run->window->resize(900, 800);
-        QTRY_VERIFY(placeOf("clusterMap").right() < placeOf("checksToggle").left());
+        QTRY_VERIFY(placeOf("clusterMap").right() < placeOf("check.reachable").left());
         QTRY_VERIFY(placeOf("clusterMap").bottom() < placeOf("clusterCharts").top());
+        part<QAbstractButton>("checksToggle")->click();
         m_run->window->resize(1'280, 800);
     }
 

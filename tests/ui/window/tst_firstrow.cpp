@@ -67,6 +67,9 @@ QString faultOf(const SessionView &view, int *lowest)
     const auto contents = contentsOf(view);
     if (notices > 1 || contents.isEmpty())
         return u"%1 notices, %2 contents"_s.arg(notices).arg(contents.size());
+    // The verdict on a cluster takes the place of a notice.
+    const auto *const verdict = view.findChild<QWidget *>(u"clusterVerdict"_s);
+    const bool hasNotice = notices > 0 || (verdict && verdict->isVisible());
     *lowest = 0;
     for (const auto &[place, part] : contents) {
         const bool isBelowAnother = std::ranges::any_of(contents, [&own = place](const auto &other) {
@@ -76,7 +79,7 @@ QString faultOf(const SessionView &view, int *lowest)
         if (isBelowAnother)
             continue;
         *lowest = std::max(*lowest, place.top());
-        if (place.top() > (notices > 0 ? 220 : 170))
+        if (place.top() > (hasNotice ? 220 : 170))
             return u"%1 %2 at %3"_s.arg(QLatin1String(part->metaObject()->className()), part->objectName())
                 .arg(place.top());
     }

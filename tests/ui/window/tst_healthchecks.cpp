@@ -5,6 +5,7 @@
 #include "tests/support/tcprelay.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"
+#include "ui/traffic/trafficview.h"
 
 #include <QApplication>
 #include <QTest>
@@ -54,8 +55,8 @@ private slots:
         open(settingsAt(cluster.at(0).port()));
         w->window.resize(width, 768);
         QVERIFY(w->trigger("view.cluster"));
-        ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy"));
-        QCOMPARE(w->says("check.reachable", "Reachable"), isWide);
+        ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy.\n3 of 3 members are up, and "));
+        QVERIFY(w->has("clusterMap") && !w->has("check.reachable") && !w->has("clusterProblemCount"));
         const auto placeOf = [this](const char *name) {
             return QRect(w->part(name)->mapTo(&w->window, QPoint()), w->part(name)->size());
         };
@@ -63,6 +64,7 @@ private slots:
 
         cluster.killMember(2);
         ETCDSCOPE_SOON(w->says("findings", "m3 is unreachable") &&
+                       w->says("clusterVerdict", "Degraded.\nm3 is unreachable") &&
                        w->says("clusterProblemCount", "1 problem"));
         QVERIFY(!w->has("check.reachable") && w->click("checksToggle"));
         ETCDSCOPE_SOON(w->says("check.reachable", "1 unreachable") &&
@@ -74,6 +76,52 @@ private slots:
                           : pane.top() > members.bottom() && pane.bottom() < placeOf("clusterCharts").top();
         };
         ETCDSCOPE_SOON(isPlaced());
+    }
+
+    void theVerdictStandsAboveEachView()
+    {
+        EtcdServer server({.arguments = {u"--quota-backend-bytes=1000000"_s}});
+        QVERIFY(server.start());
+        open(settingsAt(server.port()));
+        QVERIFY(w->trigger("view.cluster"));
+        ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy.\nThe only member is up."));
+        QVERIFY(w->says("checksToggle", "passed") && !w->has("clusterMap") && !w->has("clusterHealth"));
+        QVERIFY(!w->part("clusterCharts")->accessibleDescription().contains(u"Peer RTT"));
+        QVERIFY(w->click("chartsAll"));
+        QCOMPARE(w->part("clusterCharts")->accessibleDescription().count(u'\n'), 11);
+
+        bool fits = true;
+        for (int i = 0; i < 100 && fits; ++i)
+            server.etcdctl({"put", "/large"}, QByteArray(100'000, 'x'), &fits);
+        for (const char *view : {"clusterShowTraffic", "clusterShowTimeline"}) {
+            QVERIFY(w->click(view) && !w->has("clusterMembers"));
+            ETCDSCOPE_SOON(w->says("clusterVerdict", "Unhealthy.") && w->says("clusterVerdict", "NOSPACE"));
+            QVERIFY(w->click("findingStep") && w->click("planCancel"));
+            QVERIFY(w->click("checksToggle") && w->says("check.alarms", "NOSPACE alarm"));
+            QVERIFY(w->part<QAbstractButton>("clusterShowMembers")->isChecked());
+        }
+        QVERIFY(w->click("clusterProblemCount") && w->says("findings", "NOSPACE") && !w->has("check.alarms"));
+    }
+
+    void trafficIsChosenByKeyboardAndRemembered()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        open(settingsAt(server.port()));
+        QVERIFY(w->trigger("view.cluster") && QTest::qWaitForWindowActive(&w->window));
+        w->part("clusterShowMembers")->setFocus();
+        QTest::keyClick(w->window.focusWidget(), Qt::Key_Right);
+        QCOMPARE(w->window.focusWidget(), w->part("clusterShowTraffic"));
+        const QJsonObject saved = w->view->workspace("cluster")->saveState();
+
+        open(settingsAt(server.port()));
+        w->view->workspace("cluster")->restoreState(saved);
+        QVERIFY(w->trigger("view.cluster"));
+        const auto *const traffic = w->view->findChild<TrafficView *>();
+        QVERIFY(traffic && traffic->isVisible() &&
+                w->part<QAbstractButton>("clusterShowTraffic")->isChecked());
+        QVERIFY(w->trigger("cluster.showBoard") && w->has("clusterMembers"));
+        QVERIFY(w->trigger("cluster.showTraffic") && traffic->isVisible());
     }
 
     void aRowNamesItsAlarmOnce()
