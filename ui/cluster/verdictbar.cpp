@@ -49,9 +49,11 @@ VerdictBar::VerdictBar(QWidget *parent)
     m_notes->setCheckable(true);
 
     auto *const sentence = new QHBoxLayout;
+    sentence->setSpacing(6);
     sentence->addWidget(m_verdict);
     sentence->addWidget(m_sentence, 1);
     auto *const links = new QHBoxLayout;
+    links->setSpacing(8);
     links->addWidget(m_age);
     for (QPushButton *link : {m_problems, m_checks, m_notes}) {
         setButtonRole(*link, ButtonRole::Link);
