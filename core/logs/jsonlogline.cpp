@@ -37,12 +37,14 @@ void readJsonWarning(std::string_view level, std::string_view message, JsonMembe
                                                                    : LogLevel::Other;
     if (known == LogLevel::Other && !message.starts_with("db file is flocked"))
         return;
-    const auto [error, variable, peer, drift] =
-        valuesOfMembers(members, "error", "environment-variable", "remote-peer-id", "clock-drift");
+    const auto [error, variable, peer, member, drift, address] =
+        valuesOfMembers(members, "error", "environment-variable", "remote-peer-id", "remote-member-id",
+                        "clock-drift", "remote-addr");
     readWarning(known, unescaped(message, buffers.request),
                 unescaped(error.empty() ? variable : error, buffers.key), buffers, line);
-    if (!drift.empty())
-        readClockDrift(peer, drift, line);
+    readPeerProblem(peer.empty() ? member : peer, drift, line);
+    if (message.starts_with("rejected connection"))
+        line.client = wordsOf(addressWithoutPort(address));
 }
 
 void readJsonMessage(std::string_view level, std::string_view message, JsonMembers &members, Buffers &buffers,
@@ -86,10 +88,19 @@ void readJsonMessage(std::string_view level, std::string_view message, JsonMembe
         line.kind = LogLine::Kind::Defragmented;
         line.bytes = take(change, "-") ? std::max<qint64>(0, takeNumber<qint64>(change).value_or(0)) : 0;
     } else if (message == "starting an etcd server") {
-        const auto [version, name] = valuesOfMembers(members, "etcd-version", "name");
+        const auto [version, name, isForced] =
+            valuesOfMembers(members, "etcd-version", "name", "force-new-cluster");
         line.kind = LogLine::Kind::Started;
         line.version = wordsOf(version);
         line.member = wordsOf(unescaped(name, buffers.request));
+        if (isForced == "true")
+            setProblem("force-new-cluster", line);
+    } else if (message == "forcing restart member") {
+        setProblem("force-new-cluster", line);
+    } else if (message == "peer became active" || message == "removed remote peer") {
+        const auto [active, removed] = valuesOfMembers(members, "peer-id", "removed-remote-peer-id");
+        line.endedProblem = "peer-unreachable";
+        line.peerId = idOf(active.empty() ? removed : active);
     } else if (message == "Running: ") { // the flags name the member even if etcd then fails
         line.member = wordsOf(before(after(valuesOfMembers(members, "args")[0], "\"--name="), "\""));
         line.kind = line.member.isEmpty() ? LogLine::Kind::Other : LogLine::Kind::Identity;
@@ -102,6 +113,7 @@ void readJsonMessage(std::string_view level, std::string_view message, JsonMembe
         line.kind = LogLine::Kind::Identity;
         line.memberId = idOf(id);
         line.member = nameInAttributes(unescaped(attributes, buffers.request));
+        line.endedProblem = message.starts_with("restarting") ? "force-new-cluster" : nullptr;
     } else if (!readRaftMessage(message, line) && members.next() && members.name() == "local-member-id") {
         // Many lines start with "local-member-id". It names the member even if the log's start is missing.
         line.kind = LogLine::Kind::Identity;

@@ -21,6 +21,7 @@ namespace {
 
 constexpr size_t maxIdsOfFile = 64;
 constexpr size_t maxWarningGroups = 1'000; // for each log level
+constexpr qsizetype maxClients = 5;
 constexpr size_t linesInBatch = 4'096;
 constexpr qsizetype bytesInBatch = 2 * 1024 * 1024;
 
@@ -139,15 +140,17 @@ private:
     void addWarning(const LogLine &line, qint64 time, int writer)
     {
         const LogWarning &warning = *line.warning;
-        if (!warning.problem.isEmpty())
-            return m_events.add(
-                {.kind = LogEvent::Kind::Problem,
-                 .writer = writer,
-                 .begin = time,
-                 .end = time,
-                 .slowestSeconds = line.peerId != 0 ? line.seconds : 0,
-                 .words = warning.problem,
-                 .cause = line.peerId != 0 ? QByteArray::number(line.peerId, 16) : warning.cause});
+        if (!warning.problem.isEmpty()) {
+            m_events.add({.kind = LogEvent::Kind::Problem,
+                          .writer = writer,
+                          .begin = time,
+                          .end = time,
+                          .slowestSeconds = line.peerId != 0 ? line.seconds : 0,
+                          .words = warning.problem,
+                          .cause = line.peerId != 0 ? QByteArray::number(line.peerId, 16) : warning.cause});
+            if (!LogEvents::isRoutineIfBrief(warning.problem))
+                return;
+        }
         // A line without a warning level counts only if it has a known cause. Go's own panic line never
         // counts here, because it often repeats a panic that etcd has logged.
         if (warning.level == LogLevel::Other &&
@@ -162,6 +165,10 @@ private:
         CountedWarning &counted = groups[key];
         if (counted.group.count++ == 0)
             counted.group.warning = warning;
+        if (QStringList &clients = counted.group.clients; !line.client.isEmpty() &&
+                                                          clients.size() < maxClients &&
+                                                          !clients.contains(QLatin1String(line.client)))
+            clients += QLatin1String(line.client);
         counted.writer = time >= counted.group.last ? writer : counted.writer;
         counted.group.last = std::max(counted.group.last, time);
     }
@@ -211,6 +218,8 @@ private:
         const int writer = m_writers.assignWriter(line);
         if (line.warning)
             addWarning(line, time, writer);
+        if (line.endedProblem)
+            m_events.addEnd(writer, line.endedProblem, line.peerId, time);
         if (line.kind == LogLine::Kind::SlowApply || line.kind == LogLine::Kind::SlowRequest) {
             m_requests.add(line, writer);
         } else if (const std::optional<LogEvent::Kind> kind = eventKindOf(line.kind)) {

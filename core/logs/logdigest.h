@@ -54,8 +54,10 @@ struct LogEvent
     /// member, and `begin` is then the time at which that member learned of the leader.
     QString learnedBy = {};
     /// For a Panic or a Problem: see LogWarning::cause. For clock drift, the peer that is `slowestSeconds`
-    /// behind.
+    /// behind. For an unreachable peer, that peer.
     QString cause = {};
+    QString problem = {}; ///< the LogWarning::problem that a Problem or an AlarmRaised shows
+    bool isOver = false;  ///< the logs show that `problem` has ended
 };
 
 /// Counts the warnings or errors of all members that have the same level, message and cause.
@@ -63,8 +65,9 @@ struct LogWarningGroup
 {
     LogWarning warning = {};
     qint64 count = 0;
-    qint64 last = 0;     ///< the time of the newest line; 0 = unknown
-    QString member = {}; ///< who logged the newest line, named as in LogEvent::member
+    qint64 last = 0;          ///< the time of the newest line; 0 = unknown
+    QString member = {};      ///< who logged the newest line, named as in LogEvent::member
+    QStringList clients = {}; ///< the first five addresses whose connections were rejected
 };
 
 /// The sum of the slow requests that have the same client, gRPC call and key folder.
@@ -158,7 +161,8 @@ struct LogDigest
     /// One non-empty chart line per member, sorted by name. Together they have up to about 20,000 points.
     std::vector<SlowRequestSeries> slowest = {};
     KeptRequests kept = {};
-    /// Panics, and the warnings and errors that are not in `events`. Highest level first, then most frequent.
+    /// Panics, and the warnings and errors that may not be in `events`. Highest level first, then most
+    /// frequent.
     std::vector<LogWarningGroup> warnings = {};
     qint64 otherWarnings = 0; ///< how many lines did not fit into the groups of `warnings`
 };

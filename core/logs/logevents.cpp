@@ -35,6 +35,19 @@ bool isOfAlarm(EventKind kind)
     return kind == EventKind::AlarmRaised || kind == EventKind::AlarmCleared;
 }
 
+QByteArray problemOf(const EventEntry &entry)
+{
+    if (isOfAlarm(entry.kind))
+        return entry.words == "NOSPACE" ? "no-space" : entry.words == "CORRUPT" ? "corrupt" : "";
+    return entry.kind == EventKind::Problem ? entry.words : QByteArray();
+}
+
+quint64 peerOf(const EventEntry &entry)
+{
+    const bool isOfPeer = entry.words == "clock-drift" || entry.words == "peer-unreachable";
+    return isOfPeer ? entry.cause.toULongLong(nullptr, 16) : 0;
+}
+
 bool areNear(const EventEntry &one, const EventEntry &other)
 {
     return other.begin - one.end < eventGap && one.begin - other.end < eventGap;
@@ -262,8 +275,87 @@ private:
 
 } // namespace
 
+bool LogEvents::isRoutineIfBrief(const QByteArray &problem)
+{
+    return problem == "no-leader" || problem == "peer-unreachable" || problem == "reads-fail" ||
+           problem == "late-heartbeats";
+}
+
+void LogEvents::addEnd(int writer, const QByteArray &problem, quint64 peerId, qint64 time)
+{
+    const QByteArray cause = peerId != 0 ? QByteArray::number(peerId, 16) : QByteArray();
+    if (const auto open = m_latest.constFind({writer, qHashMulti(0, problem, cause)});
+        open != m_latest.cend()) {
+        m_entries[*open].isOver = true;
+        m_latest.erase(open);
+    }
+    if (m_ends.size() < maxEventEntries)
+        m_ends[{writer, problem, peerId}] = time;
+}
+
+/// A member that is killed logs nothing. So a crash loop is four starts in five minutes, without a stop.
+void LogEvents::addCrashLoops(const LogWriters &writers)
+{
+    std::map<int, std::vector<Entry>> starts;
+    for (const Entry &entry : std::vector(m_entries)) {
+        std::vector<Entry> &own = starts[writers.memberOf(entry.writer)];
+        if (entry.kind == EventKind::Stopping)
+            own.clear();
+        if (entry.kind != EventKind::Started || (!own.empty() && entry.begin == own.back().begin))
+            continue;
+        own.push_back(entry);
+        if (own.size() >= 4 && entry.begin - own[own.size() - 4].begin <= 5 * eventGap)
+            add({.kind = EventKind::Problem,
+                 .writer = own.front().writer,
+                 .begin = entry.begin,
+                 .end = entry.begin,
+                 .words = "crash-loop"});
+    }
+}
+
+/// Sets `isOver` from the member's later runs and files, and drops the brief problems of a sound cluster.
+void LogEvents::resolveProblems(const LogWriters &writers)
+{
+    const auto isAlarm = [](const QByteArray &name) { return name == "no-space" || name == "corrupt"; };
+    const auto keyOf = [&](int writer, const QByteArray &problem, quint64 peerId) {
+        return std::tuple(isAlarm(problem) ? QString() : writers.nameOf(writer), problem, peerId);
+    };
+    std::map<std::tuple<QString, QByteArray, quint64>, qint64> ends;
+    for (const auto &[key, time] : m_ends) {
+        qint64 &latest = ends[std::apply(keyOf, key)];
+        latest = std::max(latest, time);
+    }
+    const QHash<QString, qint64> runEnds = writers.endsOfRuns(eventGap);
+    for (Entry &entry : m_entries) {
+        const QByteArray problem = problemOf(entry);
+        if (problem.isEmpty())
+            continue;
+        // Any other problem stops the member or is logged repeatedly, so a minute's run without it ends it.
+        const bool staysSilently =
+            isAlarm(problem) || problem == "hashes-differ" || problem == "force-new-cluster";
+        const bool hasFaded =
+            !staysSilently && runEnds.value(writers.nameOf(entry.writer)) - entry.end > eventGap;
+        const bool hasEnded = ends[keyOf(entry.writer, problem, peerOf(entry))] > entry.end;
+        entry.isOver = entry.isOver || (entry.end != 0 && (hasFaded || hasEnded));
+    }
+    std::erase_if(m_entries, [&](const Entry &entry) {
+        if (!isRoutineIfBrief(problemOf(entry)))
+            return false;
+        // One failed probe gives up to three lines, and may be logged after the peer has returned.
+        const qint64 minLines = entry.words == "reads-fail" ? 1 : entry.words == "late-heartbeats" ? 10 : 4;
+        const bool isOverOrStopped = entry.isOver || ends[keyOf(entry.writer, "running", 0)] > entry.begin;
+        return entry.count < minLines || (isOverOrStopped && entry.end - entry.begin < eventGap / 2);
+    });
+}
+
 void LogEvents::add(Entry entry)
 {
+    if (entry.kind == EventKind::LeaderElected) {
+        addEnd(entry.writer, "no-leader", 0, entry.begin);
+        addEnd(entry.writer, "reads-fail", 0, entry.begin);
+    } else if (entry.kind == EventKind::AlarmCleared || entry.kind == EventKind::Stopping) {
+        addEnd(entry.writer, isOfAlarm(entry.kind) ? problemOf(entry) : "running", 0, entry.begin);
+    }
     if (isSlowness(entry.kind) || isFailure(entry.kind) || entry.kind == EventKind::Stopping) {
         const std::pair key(entry.writer, entry.kind == EventKind::Problem
                                               ? qHashMulti(0, entry.words, entry.cause)
@@ -304,6 +396,8 @@ void LogEvents::trimToNewest(size_t count)
 void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
 {
     trimToNewest(maxEventEntries);
+    addCrashLoops(writers);
+    resolveProblems(writers);
     EventJoiner joiner(writers);
     for (const Entry &entry : m_entries)
         joiner.add(entry);
@@ -316,24 +410,27 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
         const quint64 id = isOfLeader ? entry.leaderId : entry.alarmedId;
         // Without an id, the event names the line's writer.
         const bool hasId = isOfLeader || entry.alarmedId != 0;
-        const bool isOfPeer = entry.words == "clock-drift" && entry.slowestSeconds > 0;
+        const quint64 peerId = peerOf(entry);
+        const QByteArray problem = entry.kind == EventKind::AlarmCleared ? QByteArray() : problemOf(entry);
         const quint64 writerId = writers.idOf(entry.writer);
         const bool isLearned = entry.kind == EventKind::LeaderElected && writerId != 0 && writerId != id;
-        digest.events.push_back({.kind = entry.kind,
-                                 .begin = entry.begin,
-                                 .end = entry.end,
-                                 .member = hasId ? writers.nameOfId(id) : writers.nameOf(entry.writer),
-                                 .file = writers.fileNameOf(entry.writer),
-                                 .term = entry.term,
-                                 .count = entry.count,
-                                 .slowestSeconds = entry.slowestSeconds,
-                                 .words = QString::fromUtf8(entry.words),
-                                 .revision = entry.revision,
-                                 .bytes = entry.bytes,
-                                 .fileIndex = size_t(writers.fileOf(entry.writer)),
-                                 .learnedBy = isLearned ? writers.nameOf(entry.writer) : QString(),
-                                 .cause = isOfPeer ? writers.nameOfId(entry.cause.toULongLong(nullptr, 16))
-                                                   : QString::fromUtf8(entry.cause)});
+        digest.events.push_back(
+            {.kind = entry.kind,
+             .begin = entry.begin,
+             .end = entry.end,
+             .member = hasId ? writers.nameOfId(id) : writers.nameOf(entry.writer),
+             .file = writers.fileNameOf(entry.writer),
+             .term = entry.term,
+             .count = entry.count,
+             .slowestSeconds = entry.slowestSeconds,
+             .words = QString::fromUtf8(entry.words),
+             .revision = entry.revision,
+             .bytes = entry.bytes,
+             .fileIndex = size_t(writers.fileOf(entry.writer)),
+             .learnedBy = isLearned ? writers.nameOf(entry.writer) : QString(),
+             .cause = peerId != 0 ? writers.nameOfId(peerId) : QString::fromUtf8(entry.cause),
+             .problem = QString::fromUtf8(problem),
+             .isOver = entry.isOver});
     }
 }
 

@@ -17,9 +17,8 @@ struct LogWarning
     LogLevel level = LogLevel::Other; ///< Other also if the line has no level
     QByteArray message = {};          ///< with "…" in place of numbers, paths, addresses and quoted data
     QByteArray cause = {};            ///< a known phrase such as "permission denied", or a flag's error
-    /// Names a known problem, or is empty: "member-removed", "cluster-mismatch", "peer-certificate",
-    /// "clock-drift", "data-lost", "bad-flags" or "data-locked". The report's finding IDs are "log-" plus
-    /// this name.
+    /// Names a known problem such as "member-removed", or is empty. The report's finding IDs are "log-" plus
+    /// this name; docs/command-line/report.md lists them.
     QByteArray problem = {};
 };
 
@@ -58,7 +57,8 @@ struct LogLine
     QByteArray version = {};
     quint64 leaderId = 0;
     quint64 alarmedId = 0;
-    quint64 peerId = 0; ///< in a warning of clock drift: the peer whose clock is `seconds` behind
+    quint64 peerId = 0;                 ///< the peer that is unreachable, or whose clock is `seconds` behind
+    const char *endedProblem = nullptr; ///< the line shows that this LogWarning::problem of `peerId` is over
     qint64 term = 0;
     qint64 revision = 0;
     double seconds = 0;
@@ -68,7 +68,7 @@ struct LogLine
     bool hasRangeEnd = false;                       ///< `key` is the start of a range
     qint64 bytes = 0;                               ///< the size of request and response together
     QByteArray words = {};                          ///< a signal, alarm or panic message; at most 200 bytes
-    std::shared_ptr<const LogWarning> warning = {}; ///< only for Other, Identity and Panic; may be null
+    std::shared_ptr<const LogWarning> warning = {}; ///< may be null
     bool isQuoted = false; ///< the record was found inside a quoted string of an unknown format
     bool isCut = false;    ///< the line is NotUnderstood because it is cut off or wrapped
     int joinedLines = 0;   ///< how many preceding NotUnderstood lines were joined with this one to parse it

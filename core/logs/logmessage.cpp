@@ -4,6 +4,7 @@
 #include "core/logs/logjson.h"
 #include "core/logs/logscan.h"
 #include "core/logs/logtime.h"
+#include "core/logs/logwarning.h"
 #include "core/text/duration.h"
 #include "core/text/secretnames.h"
 
@@ -121,15 +122,6 @@ QByteArray callOfApplied(const ApplyWarning &warning)
     return {};
 }
 
-std::string_view addressWithoutPort(std::string_view remote)
-{
-    if (take(remote, "["))
-        return before(remote, "]");
-    if (contains(remote, " ")) // not an address, but etcd's text "No remote client info."
-        return {};
-    return remote.substr(0, remote.rfind(':'));
-}
-
 bool readDurationAs(LogLine::Kind kind, std::string_view duration, LogLine &line)
 {
     const std::optional<double> seconds = readGoDuration(
@@ -152,6 +144,15 @@ bool endsWithDataWord(std::string_view text)
 }
 
 } // namespace
+
+std::string_view addressWithoutPort(std::string_view remote)
+{
+    if (take(remote, "["))
+        return before(remote, "]");
+    if (contains(remote, " ")) // not an address, but etcd's text "No remote client info."
+        return {};
+    return remote.substr(0, remote.rfind(':'));
+}
 
 bool beginsUserData(std::string_view head, std::string_view rest)
 {
@@ -219,8 +220,11 @@ bool readRaftMessage(std::string_view message, LogLine &line)
     const std::optional<quint64> writer = takeNumber<quint64>(message, 16);
     if (!writer || !take(message, " "))
         return false;
-    // "is starting a new election" is ignored. It has the old term, and pre-vote may prevent the election.
-    if (message.starts_with("became candidate at term ")) {
+    if (message.starts_with("is starting a new election")) {
+        // This is no Election: the line has the old term, and pre-vote may prevent the election.
+        line.kind = LogLine::Kind::Identity;
+        setProblem("no-leader", line);
+    } else if (message.starts_with("became candidate at term ")) {
         line.kind = LogLine::Kind::Election;
     } else if (take(message, "elected leader ")) {
         line.kind = LogLine::Kind::LeaderElected;

@@ -55,6 +55,7 @@ void readCompaction(std::string_view revision, LogLine &line);
 [[nodiscard]] bool beginsUserData(std::string_view head, std::string_view rest);
 /// Makes `line` a Panic whose `words` are `message`, cut where it may begin to quote user data.
 void readPanic(std::string_view message, LogLine &line);
+[[nodiscard]] std::string_view addressWithoutPort(std::string_view remote);
 /// Extracts the member's name, here "m1", from etcd's text "{Name:m1 ClientURLs:[…]}".
 [[nodiscard]] QByteArray nameInAttributes(std::string_view attributes);
 /// At most 200 bytes of `text`, not cut inside a character.

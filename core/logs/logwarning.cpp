@@ -102,7 +102,12 @@ LogWarning warningOf(LogLevel level, std::string_view message, std::string_view 
     };
     std::string_view detail = error.empty() ? message : error;
     const bool isFatalFlag = level == LogLevel::Critical && detail.starts_with("--");
-    if (says("the member has been permanently removed from the cluster")) {
+    const bool isRefusal = message.starts_with("failed to apply request");
+    if (isRefusal && detail.ends_with("etcdserver: no space")) {
+        warning.problem = "no-space";
+    } else if (isRefusal && detail.ends_with("etcdserver: corrupt cluster")) {
+        warning.problem = "corrupt";
+    } else if (says("the member has been permanently removed from the cluster")) {
         warning.problem = "member-removed";
     } else if (says("cluster ID mismatch")) {
         warning.problem = "cluster-mismatch";
@@ -114,6 +119,15 @@ LogWarning warningOf(LogLevel level, std::string_view message, std::string_view 
         warning.problem = "data-locked";
     } else if (!certificateCause.empty() && says("peer|prober|cluster response")) {
         warning.problem = "peer-certificate";
+    } else if (says("prober detected unhealthy status|health check for peer|failed to reach the peer")) {
+        warning.problem = "peer-unreachable";
+    } else if (message.starts_with("timed out waiting for read index response")) {
+        warning.problem = "reads-fail";
+    } else if (says("failed to send out heartbeat on time")) {
+        warning.problem = "late-heartbeats";
+    } else if (says("found data inconsistency|hashes must match|, expected hash |compaction hash mismatch|"
+                    "failed compaction hash check")) {
+        warning.problem = "hashes-differ";
     } else if (take(detail, "error verifying flags, ") || isFlagError(message) ||
                says("failed to verify flags|couldn't find local name") || isFatalFlag) {
         warning.problem = "bad-flags";
@@ -143,15 +157,27 @@ void readWarning(LogLevel level, std::string_view message, std::string_view erro
         cached = std::make_shared<const LogWarning>(warningOf(level, message, error));
     line.warning = cached;
     if (take(message, "the clock difference against peer "))
-        readClockDrift(message, before(after(message, "["), " "), line);
+        readPeerProblem(message, before(after(message, "["), " "), line);
+    else if (take(message, "health check for peer "))
+        readPeerProblem(message, {}, line);
+    else if (take(message, "failed to reach the peerURL("))
+        readPeerProblem(after(message, ") of member "), {}, line);
+    else if (take(message, "rejected connection from \""))
+        line.client = wordsOf(addressWithoutPort(before(message, "\"")));
 }
 
-void readClockDrift(std::string_view peerId, std::string_view drift, LogLine &line)
+void setProblem(const char *problem, LogLine &line)
 {
-    if (!line.warning || line.warning->problem != "clock-drift")
+    line.warning = std::make_shared<const LogWarning>(LogWarning{.problem = problem});
+}
+
+void readPeerProblem(std::string_view peerId, std::string_view drift, LogLine &line)
+{
+    if (line.warning->problem != "clock-drift" && line.warning->problem != "peer-unreachable")
         return;
     line.peerId = idOf(peerId);
-    line.seconds = readGoDuration(QString::fromUtf8(bytesOf(drift)), std::chrono::seconds(1)).value_or(0);
+    if (!drift.empty())
+        line.seconds = readGoDuration(QString::fromUtf8(bytesOf(drift)), std::chrono::seconds(1)).value_or(0);
 }
 
 bool isFlagError(std::string_view text)

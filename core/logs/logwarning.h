@@ -10,8 +10,10 @@ namespace etcdscope::logscan {
 /// Sets `line.warning` from a message and its separate error field, which may be empty. Both are unescaped.
 void readWarning(LogLevel level, std::string_view message, std::string_view error, Buffers &buffers,
                  LogLine &line);
-/// Adds the peer and the amount to a warning of clock drift. Leaves any other line unchanged.
-void readClockDrift(std::string_view peerId, std::string_view drift, LogLine &line);
+/// Sets `line.warning` for a line that is no warning, but shows this LogWarning::problem.
+void setProblem(const char *problem, LogLine &line);
+/// Adds the peer, and any drift, to a warning of clock drift or of an unreachable peer. Ignores other lines.
+void readPeerProblem(std::string_view peerId, std::string_view drift, LogLine &line);
 /// Whether Go's flag parser wrote `text`. It prints plain text before etcd has a logger.
 [[nodiscard]] bool isFlagError(std::string_view text);
 

@@ -57,6 +57,7 @@ int LogWriters::assignWriter(const LogLine &line)
     if (line.time) {
         writer.begin = std::min(writer.begin, *line.time + (line.hasFraction ? 0 : 999));
         writer.end = std::max(writer.end, *line.time);
+        writer.zonedEnd = std::max(writer.zonedEnd, line.isZoneAssumed ? 0 : *line.time);
     }
     return number;
 }
@@ -132,6 +133,17 @@ QStringList LogWriters::membersIn(int file) const
             names.append(name);
     }
     return names;
+}
+
+QHash<QString, qint64> LogWriters::endsOfRuns(qint64 minDuration) const
+{
+    QHash<QString, qint64> ends;
+    for (int writer = 0; writer < int(m_writers.size()); ++writer) {
+        const Writer &run = m_writers[writer];
+        if (const qint64 end = run.zonedEnd != 0 ? run.zonedEnd : run.end; end - minDuration > run.begin)
+            ends.insert(nameOf(writer), std::max(ends.value(nameOf(writer)), end));
+    }
+    return ends;
 }
 
 std::map<int, int> LogWriters::overlappingFiles() const

@@ -36,6 +36,8 @@ public:
     [[nodiscard]] QString fileNameOf(int writer) const;
     /// The names of the members that wrote a file. Files are numbered from 0, in the order of beginFile().
     [[nodiscard]] QStringList membersIn(int file) const;
+    /// By nameOf(): the time of the member's last line in a run that lasted over `minDuration` milliseconds.
+    [[nodiscard]] QHash<QString, qint64> endsOfRuns(qint64 minDuration) const;
     /// Maps a file to an earlier file that overlaps it, see LogFileFacts::overlaps. Two files do not overlap
     /// if one only begins at the time where the other ends.
     [[nodiscard]] std::map<int, int> overlappingFiles() const;
@@ -52,6 +54,7 @@ private:
         // The time of the earliest line. If that has only whole seconds, the end of its second.
         qint64 begin = std::numeric_limits<qint64>::max();
         qint64 end = 0;
+        qint64 zonedEnd = 0; // etcd 3.4 mixes lines in local time into its JSON log, and they may seem later
     };
 
     [[nodiscard]] QString knownNameOf(const Writer &writer) const;

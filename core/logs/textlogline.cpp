@@ -106,9 +106,18 @@ bool readTextMessage(std::string_view message, Level level, Buffers &buffers, Lo
     } else if (message.starts_with("published {Name:")) {
         line.kind = LogLine::Kind::Identity;
         line.member = nameInAttributes(message);
-    } else if (take(message, "starting member ") || take(message, "restarting member ")) {
+    } else if (message.starts_with("starting member ") || message.starts_with("restarting member ")) {
         line.kind = LogLine::Kind::Identity;
-        line.memberId = idOf(message);
+        line.memberId = idOf(after(message, "member "));
+        line.endedProblem = message.starts_with("restarting") ? "force-new-cluster" : nullptr;
+    } else if (message == "force new cluster" || message.starts_with("forcing restart of member ")) {
+        line.kind = LogLine::Kind::Other;
+        setProblem("force-new-cluster", line);
+    } else if ((message.ends_with(" became active") && take(message, "peer ")) ||
+               take(message, "removed peer ")) {
+        line.kind = LogLine::Kind::Other;
+        line.endedProblem = "peer-unreachable";
+        line.peerId = idOf(message);
     } else {
         return readTextApplyWarning(message, buffers, line) || readRaftMessage(message, line);
     }

@@ -79,7 +79,7 @@ inline std::vector<LogSample> logSamples()
         {"zap: id", zap("info", R"("starting local member","local-member-id":"ffffffffffffffff")"),
          "Identity id=ffffffffffffffff"},
         {"zap: election", zap("info", R"("fa became candidate at term 7")"), "Election id=fa term=7"},
-        {"zap: pre-vote", zap("info", R"("fa is starting a new election at term 6")"), "Other"},
+        {"zap: pre-vote", zap("info", R"("fa is starting a new election at term 6")"), "Identity id=fa"},
         {"zap: leader", zap("info", R"("raft.node: fa changed leader from b to c at term 7")"),
          "LeaderElected id=fa leader=c term=7"},
         {"zap: sync", zap("warn", R"("slow fdatasync","took":1.25)"), "SlowSync seconds=1.25"},

@@ -54,24 +54,45 @@ QString oddClockSentence(const ReportFacts &facts)
              formatDuration(std::chrono::seconds(qRound64(seconds))));
 }
 
+/// The event's cause. For an unreachable peer, all peers that the member reports in the same state.
+QString loggedCause(const ReportFacts &facts, const LogEvent &event)
+{
+    if (event.problem != u"peer-unreachable")
+        return isMeasuredDrift(event) ? facts.memberName(event.cause) : event.cause;
+    QStringList peers;
+    for (const LogEvent &one : facts.logs->events) {
+        if (one.problem == event.problem && one.member == event.member && one.isOver == event.isOver)
+            peers += facts.memberName(one.cause);
+    }
+    peers.removeDuplicates();
+    return peers.join(u", ");
+}
+
 /// Returns each member's newest logged panic if `arePanics`, or else its newest logged problem of each type.
+/// A problem that continues is preferred to one that is over. An alarm is listed once for the whole cluster.
 std::vector<std::pair<const LogEvent *, EventText>> newestFailures(const ReportFacts &facts, bool arePanics)
 {
     constexpr size_t maxFailures = 50;
     std::vector<std::pair<const LogEvent *, EventText>> failures;
     std::set<std::pair<QString, QString>> seen;
-    for (auto one = facts.logs->events.rbegin();
-         one != facts.logs->events.rend() && seen.size() < maxFailures; ++one) {
-        if (one->kind != (arePanics ? LogEvent::Kind::Panic : LogEvent::Kind::Problem) ||
-            !seen.emplace(one->member, arePanics ? QString() : one->words).second)
+    std::vector<const LogEvent *> candidates;
+    for (auto one = facts.logs->events.rbegin(); one != facts.logs->events.rend(); ++one) {
+        if (arePanics ? one->kind == LogEvent::Kind::Panic : !one->problem.isEmpty())
+            candidates.push_back(&*one);
+    }
+    std::ranges::stable_sort(candidates, {}, &LogEvent::isOver);
+    for (const LogEvent *one : candidates) {
+        const bool isAlarm = one->problem == u"no-space" || one->problem == u"corrupt";
+        if (seen.size() == maxFailures ||
+            !seen.emplace(isAlarm ? QString() : one->member, one->problem).second)
             continue;
         failures.emplace_back(
-            &*one, EventText::of(facts.redactedEvent(
-                       {.kind = arePanics ? TimelineEvent::Kind::Panic : TimelineEvent::Kind::LoggedProblem,
-                        .member = facts.memberName(one->member),
-                        .seconds = one->slowestSeconds,
-                        .words = one->words,
-                        .formerWords = isMeasuredDrift(*one) ? facts.memberName(one->cause) : one->cause})));
+            one, EventText::of(facts.redactedEvent(
+                     {.kind = arePanics ? TimelineEvent::Kind::Panic : TimelineEvent::Kind::LoggedProblem,
+                      .member = facts.memberName(one->member),
+                      .seconds = one->slowestSeconds,
+                      .words = arePanics ? one->words : one->problem,
+                      .formerWords = loggedCause(facts, *one)})));
     }
     return failures;
 }
@@ -83,8 +104,8 @@ QString failureSentence(const EventText &text)
                : ReportFindingText::tr("%1 (%2).", "an event, its detail").arg(text.title, text.detail);
 }
 
-/// A panic, a problem or an unstable leader is a warning. Slow syncs and slow requests are notes, because
-/// most logs have some.
+/// A panic, a problem or an unstable leader is a warning. A problem that is over is a note. So are slow syncs
+/// and slow requests, because most logs have some.
 std::vector<ReportFinding> logFindings(const ReportFacts &facts)
 {
     using enum Severity;
@@ -125,10 +146,13 @@ std::vector<ReportFinding> logFindings(const ReportFacts &facts)
         const bool isOfOddClock = isMeasuredDrift(*event) && !oddClock.isEmpty();
         if (isOfOddClock && std::exchange(hasNamedOddClock, true))
             continue;
-        QStringList sentences{isOfOddClock ? oddClock : failureSentence(text), text.sentence};
+        QStringList sentences{isOfOddClock ? oddClock : failureSentence(text),
+                              event->isOver ? ReportFindingText::tr("The log shows that this has ended.")
+                                            : text.sentence};
         if (event->end != 0)
             sentences += ReportFindingText::tr("Last logged: %1.").arg(facts.timeText(event->end));
-        place = findings.insert(place, {u"log-"_s + event->words, Warning, sentences.join(u' ')}) + 1;
+        const Severity severity = event->isOver ? Note : Warning;
+        place = findings.insert(place, {u"log-"_s + event->problem, severity, sentences.join(u' ')}) + 1;
     }
     if (const std::optional<LeaderChangeBurst> burst = worstLeaderChangeBurst(logs.events))
         findings.push_back(

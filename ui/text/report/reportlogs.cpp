@@ -149,7 +149,8 @@ public:
                                      {tr("Cause")},
                                      {tr("Count"), true},
                                      {tr("Last logged")},
-                                     {tr("Member")}}};
+                                     {tr("Member")},
+                                     {tr("Client")}}};
         qint64 rest = facts.logs->otherWarnings;
         for (const LogWarningGroup &group : facts.logs->warnings) {
             if (table.rows.size() == maxRows) {
@@ -162,7 +163,8 @@ public:
                            cause,
                            formatNumber(group.count),
                            facts.timeText(group.last),
-                           name(member.toUtf8())};
+                           name(member.toUtf8()),
+                           printable(group.clients.join(u", ").toUtf8())};
         }
         if (table.rows.isEmpty())
             return;
@@ -263,11 +265,9 @@ QJsonArray logWarningsAsJson(const ReportFacts &facts)
     QJsonArray list;
     for (const LogWarningGroup &group : facts.logs->warnings) {
         const auto [level, message, cause, member] = textsOfWarning(group, facts);
-        list += QJsonObject{{u"level"_s, level},
-                            {u"message"_s, message},
-                            {u"cause"_s, cause},
-                            {u"count"_s, group.count},
-                            {u"member"_s, member}};
+        list += QJsonObject{{u"level"_s, level},   {u"message"_s, message},
+                            {u"cause"_s, cause},   {u"count"_s, group.count},
+                            {u"member"_s, member}, {u"clients"_s, QJsonArray::fromStringList(group.clients)}};
     }
     return list;
 }

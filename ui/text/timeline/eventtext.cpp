@@ -219,9 +219,42 @@ private:
     [[nodiscard]] std::pair<QString, QString> problemTitleAndRemedy() const
     {
         if (m_event.words == u"member-removed")
-            return {tr("%1 was removed from its cluster"),
-                    tr("It cannot rejoin with its old data. Add it again with etcdctl member add, and start "
-                       "it with an empty data directory and --initial-cluster-state=existing.")};
+            return {
+                tr("%1 was removed from its cluster"),
+                tr("It cannot rejoin with its old data. If another member starts with --force-new-cluster, "
+                   "remove that flag first. Then add this member again with etcdctl member add, and start it "
+                   "with an empty data directory and --initial-cluster-state=existing.")};
+        if (m_event.words == u"force-new-cluster")
+            return {tr("%1 was started with --force-new-cluster"),
+                    tr("Each such start removes all other members. First remove the flag, or "
+                       "ETCD_FORCE_NEW_CLUSTER, from its unit file, manifest or configuration file. Only "
+                       "then add the other members again.")};
+        if (m_event.words == u"no-space")
+            return {tr("The cluster of %1 refused writes for lack of space"),
+                    tr("If etcdctl alarm list still shows NOSPACE, compact the history, defragment each "
+                       "member, and then run etcdctl alarm disarm.")};
+        if (m_event.words == u"corrupt" || m_event.words == u"hashes-differ")
+            return {m_event.words == u"corrupt"
+                        ? tr("The cluster of %1 refused writes because of a CORRUPT alarm")
+                        : tr("%1 found that the members have different data"),
+                    tr("The log does not show whose data is right. Save a snapshot of each member before you "
+                       "replace any, and run etcdscope report --compare-hashes.")};
+        if (m_event.words == u"no-leader")
+            return {tr("%1 had no leader"),
+                    tr("It kept starting elections and could not serve writes. Check that a majority of the "
+                       "members is running, and that they reach each other.")};
+        if (m_event.words == u"peer-unreachable")
+            return {tr("%1 could not reach one or more peers"),
+                    tr("Check that they are running, then their peer URLs and the network.")};
+        if (m_event.words == u"reads-fail")
+            return {tr("Linearizable reads timed out on %1"),
+                    tr("Check that it has a leader, that no member's disk hangs, and the network between the "
+                       "members.")};
+        if (m_event.words == u"late-heartbeats")
+            return {tr("%1 sent its heartbeats late"), tr("Check its disk and its CPU.")};
+        if (m_event.words == u"crash-loop")
+            return {tr("%1 kept restarting without a clean stop"),
+                    tr("Check its fatal errors, its memory limit and its liveness probe.")};
         if (m_event.words == u"cluster-mismatch")
             return {tr("A peer of %1 belongs to another cluster"),
                     tr("Their cluster IDs differ. Check the peer URLs and --initial-cluster-token. If a "
