@@ -147,8 +147,9 @@ private:
                           .end = time,
                           .slowestSeconds = line.peerId != 0 ? line.seconds : 0,
                           .words = warning.problem,
-                          .cause = line.peerId != 0 ? QByteArray::number(line.peerId, 16) : warning.cause});
-            if (!LogEvents::isRoutineIfBrief(warning.problem))
+                          .cause = line.peerId != 0 ? QByteArray() : warning.cause,
+                          .peerId = line.peerId});
+            if (warning.level == LogLevel::Other || !LogEvents::isRoutineIfBrief(warning.problem))
                 return;
         }
         // A line without a warning level counts only if it has a known cause. Go's own panic line never

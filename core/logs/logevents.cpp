@@ -42,12 +42,6 @@ QByteArray problemOf(const EventEntry &entry)
     return entry.kind == EventKind::Problem ? entry.words : QByteArray();
 }
 
-quint64 peerOf(const EventEntry &entry)
-{
-    const bool isOfPeer = entry.words == "clock-drift" || entry.words == "peer-unreachable";
-    return isOfPeer ? entry.cause.toULongLong(nullptr, 16) : 0;
-}
-
 bool areNear(const EventEntry &one, const EventEntry &other)
 {
     return other.begin - one.end < eventGap && one.begin - other.end < eventGap;
@@ -277,14 +271,13 @@ private:
 
 bool LogEvents::isRoutineIfBrief(const QByteArray &problem)
 {
-    return problem == "no-leader" || problem == "peer-unreachable" || problem == "reads-fail" ||
+    return problem == "peer-unreachable" || problem == "no-leader" || problem == "reads-fail" ||
            problem == "late-heartbeats";
 }
 
 void LogEvents::addEnd(int writer, const QByteArray &problem, quint64 peerId, qint64 time)
 {
-    const QByteArray cause = peerId != 0 ? QByteArray::number(peerId, 16) : QByteArray();
-    if (const auto open = m_latest.constFind({writer, qHashMulti(0, problem, cause)});
+    if (const auto open = m_latest.constFind({writer, qHashMulti(0, problem, QByteArray(), peerId)});
         open != m_latest.cend()) {
         m_entries[*open].isOver = true;
         m_latest.erase(open);
@@ -335,7 +328,7 @@ void LogEvents::resolveProblems(const LogWriters &writers)
             isAlarm(problem) || problem == "hashes-differ" || problem == "force-new-cluster";
         const bool hasFaded =
             !staysSilently && runEnds.value(writers.nameOf(entry.writer)) - entry.end > eventGap;
-        const bool hasEnded = ends[keyOf(entry.writer, problem, peerOf(entry))] > entry.end;
+        const bool hasEnded = ends[keyOf(entry.writer, problem, entry.peerId)] > entry.end;
         entry.isOver = entry.isOver || (entry.end != 0 && (hasFaded || hasEnded));
     }
     std::erase_if(m_entries, [&](const Entry &entry) {
@@ -358,7 +351,7 @@ void LogEvents::add(Entry entry)
     }
     if (isSlowness(entry.kind) || isFailure(entry.kind) || entry.kind == EventKind::Stopping) {
         const std::pair key(entry.writer, entry.kind == EventKind::Problem
-                                              ? qHashMulti(0, entry.words, entry.cause)
+                                              ? qHashMulti(0, entry.words, entry.cause, entry.peerId)
                                               : size_t(entry.kind));
         if (const auto found = m_latest.constFind(key); found != m_latest.cend()) {
             Entry &latest = m_entries[*found];
@@ -410,7 +403,6 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
         const quint64 id = isOfLeader ? entry.leaderId : entry.alarmedId;
         // Without an id, the event names the line's writer.
         const bool hasId = isOfLeader || entry.alarmedId != 0;
-        const quint64 peerId = peerOf(entry);
         const QByteArray problem = entry.kind == EventKind::AlarmCleared ? QByteArray() : problemOf(entry);
         const quint64 writerId = writers.idOf(entry.writer);
         const bool isLearned = entry.kind == EventKind::LeaderElected && writerId != 0 && writerId != id;
@@ -428,7 +420,7 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
              .bytes = entry.bytes,
              .fileIndex = size_t(writers.fileOf(entry.writer)),
              .learnedBy = isLearned ? writers.nameOf(entry.writer) : QString(),
-             .cause = peerId != 0 ? writers.nameOfId(peerId) : QString::fromUtf8(entry.cause),
+             .cause = entry.peerId != 0 ? writers.nameOfId(entry.peerId) : QString::fromUtf8(entry.cause),
              .problem = QString::fromUtf8(problem),
              .isOver = entry.isOver});
     }

@@ -35,6 +35,7 @@ public:
         bool hasFraction = false;
         bool isInOwnTerm = false; ///< for LeaderLost: the lost leader was itself elected in `term`
         QByteArray cause = {};
+        quint64 peerId = 0; ///< replaces `cause` in a problem that is about one peer
         bool isOver = false;
     };
 

@@ -4,7 +4,6 @@
 #include "core/logs/logjson.h"
 #include "core/logs/logscan.h"
 #include "core/logs/logtime.h"
-#include "core/logs/logwarning.h"
 #include "core/text/duration.h"
 #include "core/text/secretnames.h"
 
@@ -223,7 +222,8 @@ bool readRaftMessage(std::string_view message, LogLine &line)
     if (message.starts_with("is starting a new election")) {
         // This is no Election: the line has the old term, and pre-vote may prevent the election.
         line.kind = LogLine::Kind::Identity;
-        setProblem("no-leader", line);
+        static const auto noLeader = std::make_shared<const LogWarning>(LogWarning{.problem = "no-leader"});
+        line.warning = noLeader;
     } else if (message.starts_with("became candidate at term ")) {
         line.kind = LogLine::Kind::Election;
     } else if (take(message, "elected leader ")) {

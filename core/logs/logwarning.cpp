@@ -173,7 +173,7 @@ void setProblem(const char *problem, LogLine &line)
 
 void readPeerProblem(std::string_view peerId, std::string_view drift, LogLine &line)
 {
-    if (line.warning->problem != "clock-drift" && line.warning->problem != "peer-unreachable")
+    if (peerId.empty() || line.warning->problem != (drift.empty() ? "peer-unreachable" : "clock-drift"))
         return;
     line.peerId = idOf(peerId);
     if (!drift.empty())
