@@ -20,6 +20,8 @@ etcdscope_room(
   conclusions.h
   differingkeys.cpp
   differingkeys.h
+  divergence.cpp
+  divergence.h
   endpointview.cpp
   endpointview.h
   evidence.cpp

@@ -2,6 +2,7 @@
 #include "core/cluster/causes.h"
 
 #include <algorithm>
+#include <cmath>
 #include <initializer_list>
 #include <tuple>
 
@@ -14,11 +15,16 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
     using enum ClusterFinding::Kind;
     if (cause.severity == Severity::Note || effect.severity == Severity::Note)
         return false;
+    constexpr double day = 86'400;
+    const bool expireTogether =
+        cause.kind == effect.kind && cause.memberId != 0 && effect.memberId != 0 &&
+        (cause.figure > 0 ? effect.figure > 0 && std::abs(cause.figure - effect.figure) < day
+                          : effect.figure <= 0);
     const auto is = [&cause](std::initializer_list<ClusterFinding::Kind> kinds) {
         return std::ranges::count(kinds, cause.kind) > 0;
     };
     const bool isLeaderless = is({NoSignIn, NoQuorum, NoLeader});
-    const bool isOutage = isLeaderless || is({Split, DiskHangs, CrashLoop, MemberDown, CutOff,
+    const bool isOutage = isLeaderless || is({Split, DiskHangs, NoProgress, CrashLoop, MemberDown, CutOff,
                                               PeerUrlUnreachable, ReadsFail, Stalled});
     const bool isOfSameMember = cause.memberId == effect.memberId;
     switch (effect.kind) {
@@ -26,13 +32,16 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
         return is({CertificateInvalid, Split}) || isOfExpiredClient(cause);
     case MemberDown:
         return isLeaderless || is({MemberDown}) || (isOfSameMember && is({CrashLoop}));
+    case EndpointStrays:
+        return isLeaderless || is({EndpointStrays, MembersDropped});
     case NoQuorum:
     case NoLeader:
     case NeverStarted:
-    case EndpointStrays:
         return isLeaderless || is({effect.kind});
     case QuorumAtRisk:
-        return is({Split, DiskHangs, CrashLoop, MemberDown, CutOff, NeverStarted}) && cause.memberId != 0;
+    case WritesFail:
+        return is({Split, DiskHangs, NoProgress, CrashLoop, MemberDown, CutOff, NeverStarted}) &&
+               cause.memberId != 0;
     case LinkDown:
         return isLeaderless || is({LinkDown}) ||
                (isOutage && (cause.memberId == effect.link.first || cause.memberId == effect.link.second));
@@ -48,9 +57,10 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
     case NearQuota:
     case Unused:
         return is({NoSpace, FillsUp, NearQuota, Unused});
+    case SlowDisk:
     case SlowLog:
     case SlowCommit:
-        return is({SlowDisk, SlowLog, SlowCommit});
+        return is({SlowDisk, SlowLog, SlowCommit}) || (isOfSameMember && is({DiskHangs}));
     case SlowPeers:
     case LeaderChanges:
         return isOutage || is({SlowDisk, SlowLog, SlowPeers});
@@ -59,9 +69,12 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
     case CertificateInvalid:
         return is({CertificateInvalid}) || isOfExpiredClient(cause);
     case CertificateEnds:
-        return is({CertificateInvalid}) && isOfSameMember;
-    case DiskHangs:
+        return expireTogether || (is({CertificateInvalid}) && isOfSameMember);
+    case PeerCertificateEnds:
+        return expireTogether;
     case ClockDrift:
+        return is({ClockDrift}) && isOfSameMember;
+    case DiskHangs:
     case KnownFault:
         return false;
     case MemberError:
@@ -81,10 +94,12 @@ bool isOfExpiredClient(const ClusterFinding &finding)
 
 std::vector<Cause> groupByCause(const std::vector<ClusterFinding> &findings)
 {
-    // Sort causes before their effects. The enum has that order, with two exceptions.
+    // Sort causes before their effects. The enum has that order, with three exceptions.
     std::vector<ClusterFinding> ordered = findings;
     std::ranges::stable_sort(ordered, {}, [](const ClusterFinding &one) {
-        return std::tuple(!isOfExpiredClient(one), one.kind == ClusterFinding::Kind::QuorumAtRisk, one.kind);
+        using enum ClusterFinding::Kind;
+        return std::tuple(!isOfExpiredClient(one), one.kind == QuorumAtRisk || one.kind == WritesFail,
+                          one.kind);
     });
     std::vector<Cause> causes;
     for (const ClusterFinding &one : ordered) {

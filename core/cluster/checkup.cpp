@@ -137,7 +137,8 @@ void addUpgradeStep(std::vector<ClusterFinding> &findings, const ClusterState &s
 
 /// Warns of certificates that expire within 30 days. A CA gets one finding, even if it is in several chains.
 void addCertificateFindings(std::vector<ClusterFinding> &findings, const std::vector<CertificateDate> &chain,
-                            quint64 memberId, const QDateTime &now)
+                            quint64 memberId, const QDateTime &now,
+                            FindingKind kind = FindingKind::CertificateEnds)
 {
     constexpr qint64 day = 86'400;
     for (const CertificateDate &one : chain) {
@@ -147,7 +148,7 @@ void addCertificateFindings(std::vector<ClusterFinding> &findings, const std::ve
         if (!expiresSoon || one.role == CertificateDate::Role::Unused ||
             (!isHolder && std::ranges::count(findings, one, &ClusterFinding::certificate) > 0))
             continue;
-        findings.push_back({.kind = FindingKind::CertificateEnds,
+        findings.push_back({.kind = kind,
                             .severity = left < 7 * day ? Severity::Critical : Severity::Warning,
                             .memberId = isHolder ? memberId : 0,
                             .figure = double(left),
@@ -167,6 +168,12 @@ bool isNetworkAddress(const QString &url)
            !loopback.match(parsed.host()).hasMatch();
 }
 
+bool isWildcardAddress(const QString &url)
+{
+    const QString host = QUrl(url).host();
+    return host == u"0.0.0.0" || host == u"::";
+}
+
 bool dependsOnAuthentication(const ClusterState &state)
 {
     const Releases &releases = Releases::builtInCatalog();
@@ -183,8 +190,12 @@ bool dependsOnAuthentication(const ClusterState &state)
 void addCheckUp(std::vector<ClusterFinding> &findings, const ClusterState &state, const QDateTime &now)
 {
     addCertificateFindings(findings, state.clientCertificates, 0, now);
-    for (const MemberState &one : state.members)
+    for (const MemberState &one : state.members) {
         addCertificateFindings(findings, one.certificates, one.member.id, now);
+        if (one.peerCertificate && !one.isUnreachable()) // otherwise MemberDown tells of it
+            addCertificateFindings(findings, {*one.peerCertificate}, one.member.id, now,
+                                   FindingKind::PeerCertificateEnds);
+    }
     addReleaseFindings(findings, state, now.date());
     addUpgradeStep(findings, state);
 
@@ -196,6 +207,10 @@ void addCheckUp(std::vector<ClusterFinding> &findings, const ClusterState &state
         note(FindingKind::NoAuthentication, unguardedAddress(state));
     note(FindingKind::NoTls, plainClientAddress(state));
     note(FindingKind::NoPeerTls, firstOnNetwork(advertisedUrls(state, &Member::peerUrls), u"http"));
+    QStringList wildcards =
+        advertisedUrls(state, &Member::clientUrls) + advertisedUrls(state, &Member::peerUrls);
+    wildcards.removeIf([](const QString &url) { return !isWildcardAddress(url); });
+    note(FindingKind::WildcardAddress, QUrl(wildcards.value(0)).toString(QUrl::RemoveUserInfo));
 }
 
 } // namespace etcdscope

@@ -14,6 +14,8 @@ namespace etcdscope {
 /// Whether other computers may reach this URL, as far as its text tells. False for loopback, for a Unix
 /// socket, and for what is no http or https URL. No name is looked up.
 [[nodiscard]] bool isNetworkAddress(const QString &url);
+/// Whether the host is 0.0.0.0 or ::, which a server can listen on, but nobody can connect to.
+[[nodiscard]] bool isWildcardAddress(const QString &url);
 
 /// Whether any finding depends on ClusterState::authentication. If not, the monitor need not request it.
 [[nodiscard]] bool dependsOnAuthentication(const ClusterState &state);

@@ -10,6 +10,8 @@ namespace etcdscope {
 
 namespace {
 
+constexpr double maxClockDrift = 1; // seconds
+
 /// The range covers the last two readings, so that a step of this computer's clock is blamed on no member.
 std::optional<ClockOffset> clockOf(const MemberState &one)
 {
@@ -36,15 +38,20 @@ bool canCompareClock(const ClusterState &state, const MemberState &one)
            });
 }
 
+bool hasThisComputersTime(const MemberState &one)
+{
+    const std::optional<ClockOffset> clock = clockOf(one);
+    return clock && clock->least <= maxClockDrift && clock->most >= -maxClockDrift;
+}
+
 double clockDriftOf(const ClusterState &state, const MemberState &one)
 {
-    constexpr double limit = 1;
     const std::optional<ClockOffset> own = clockOf(one);
     size_t agreeing = 0; // with the member itself
     std::vector<double> differing;
     for (const MemberState &member : state.members) {
         const std::optional<ClockOffset> other = own ? clockOf(member) : std::nullopt;
-        if (other && std::max(own->least - other->most, other->least - own->most) > limit)
+        if (other && std::max(own->least - other->most, other->least - own->most) > maxClockDrift)
             differing.push_back(middleOf(*other));
         else if (other)
             ++agreeing;
@@ -53,7 +60,7 @@ double clockDriftOf(const ClusterState &state, const MemberState &one)
         return 0;
     // Unless a majority agrees on another time, this computer's clock decides which side is wrong.
     const double nearest = std::ranges::min(differing, {}, [](double offset) { return std::abs(offset); });
-    const auto isNear = [nearest](double offset) { return std::abs(offset - nearest) <= 2 * limit; };
+    const auto isNear = [nearest](double offset) { return std::abs(offset - nearest) <= 2 * maxClockDrift; };
     const bool isOutvoted = size_t(std::ranges::count_if(differing, isNear)) > agreeing;
     return isOutvoted || std::abs(middleOf(*own)) > std::abs(nearest) ? middleOf(*own) - nearest : 0;
 }

@@ -12,4 +12,6 @@ namespace etcdscope {
 /// is 0 unless the difference is surely over one second, which is etcd's own limit.
 [[nodiscard]] double clockDriftOf(const ClusterState &state, const MemberState &one);
 
+[[nodiscard]] bool hasThisComputersTime(const MemberState &one);
+
 } // namespace etcdscope

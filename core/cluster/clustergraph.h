@@ -16,7 +16,7 @@ struct Observation
         // Seen by this computer:
         Answers,
         Hangs,         ///< the member runs, but its reads hang, so it may not store new entries either
-        LogHangs,      ///< it waits for its WAL, and so casts no vote
+        LogHangs,      ///< it stores no new entries, and so helps to commit none
         DatabaseHangs, ///< it waits for its database file, but still stores new entries
         Refuses,       ///< nothing listens at its client address, or it was never started
         TimesOut,      ///< the member should be reachable from this computer, but requests time out

@@ -3,9 +3,11 @@
 
 #include "core/base/chained.h"
 #include "core/base/diagnosticlog.h"
+#include "core/base/foreachcall.h"
 #include "core/base/steadytime.h"
 #include "core/cluster/checkup.h"
 #include "core/cluster/conclusions.h"
+#include "core/cluster/divergence.h"
 #include "core/cluster/forecast.h"
 #include "core/cluster/foreignclusters.h"
 #include "core/cluster/memberlocation.h"
@@ -39,7 +41,7 @@ ClusterMonitor::ClusterMonitor(ClusterSources sources)
     , m_status(m_sources, m_state, m_answers)
     , m_metrics(m_sources, m_state, m_answers)
     , m_handshakes(m_sources.handshake)
-    , m_peerCertificates(m_sources.findExpiredCertificate, m_state)
+    , m_peerCertificates(m_sources.readPeerCertificate, m_state)
     , m_hashes(m_sources.maintenance, m_state)
 {
     m_state.isV2 = m_state.listHidesLearners = m_sources.isV2;
@@ -83,6 +85,7 @@ void ClusterMonitor::refresh()
 {
     m_authenticationAskedAt.reset();
     m_handshakes.markAllDue();
+    m_peerCertificates.markExpiringDue();
     list();
     m_status.pollAddresses();
 }
@@ -184,7 +187,8 @@ bool ClusterMonitor::isSettled() const
         return one.second.isAsking && (probe == m_answers.probes.end() || !probe->second.isLate);
     };
     return !m_state.isCheckingEndpoints && !isInDoubt() && !m_handshakes.isWaiting() &&
-           !m_peerCertificates.isWaiting() && std::ranges::none_of(m_answers.scrapes, isScrapeAwaited) &&
+           !m_counting.isActive() && !m_peerCertificates.isWaiting() &&
+           std::ranges::none_of(m_answers.scrapes, isScrapeAwaited) &&
            std::ranges::none_of(m_state.members, isAwaited);
 }
 
@@ -234,8 +238,10 @@ void ClusterMonitor::applyList(std::vector<Member> members)
     m_state.isProxy = std::ranges::count(members, quint64(0), &Member::id) > 0;
     if (m_state.isProxy)
         return concludeSoon();
+    const bool isLeftAlone = m_state.isListed && m_state.members.size() > 1 && members.size() == 1;
     if (!setListedMembers(m_state, std::move(members)))
         return;
+    m_state.leftAloneAt = isLeftAlone ? steadyNow() : 0;
     m_metrics.markDroppedMetricsDue();
     locateMembers(m_state, m_answers, m_sources.routes(), steadyNow());
     m_status.pollNewAddresses();
@@ -286,7 +292,8 @@ void ClusterMonitor::conclude()
     drawConclusions(m_state, m_answers, routes, steadyNow());
 
     m_handshakes.check(handshakeAddresses(m_state, m_answers, routes));
-    m_peerCertificates.checkNewOutages();
+    m_peerCertificates.checkDueMembers();
+    countKeysIfDiverged();
     m_metrics.scrapeUnreadOrMarkedDue();
     askAuthentication();
     const MemberState *const leader = m_state.find(m_state.leaderId);
@@ -315,6 +322,36 @@ void ClusterMonitor::askAuthentication()
     m_askingAuthentication =
         m_sources.isAuthenticationRequired().then(this, [this](const Result<bool> &isRequired) {
             m_state.authentication = !isRequired ? Unknown : *isRequired ? On : Off;
+            concludeSoon();
+        });
+}
+
+/// A count reads a member's whole index, so it is repeated only once a minute.
+void ClusterMonitor::countKeysIfDiverged()
+{
+    if (!m_sources.countKeys || Divergence::of(m_state).members.empty()) {
+        m_countedAt = 0;
+        return;
+    }
+    if (m_countedAt != 0 && steadyNow() - m_countedAt < 60'000)
+        return;
+    m_countedAt = steadyNow();
+    std::vector<MemberAddress> addresses;
+    for (MemberState &one : m_state.members) {
+        one.keyCount.reset();
+        if (one.answers() && one.hasDirectEndpoint())
+            addresses.push_back({one.directEndpoint(), one.member.id});
+    }
+    const auto count = [this, addresses](size_t index) {
+        return m_sources.countKeys(addresses[index].endpoint)
+            .transform([this, id = addresses[index].id](const Result<MemberState::KeyCount> &counted) {
+                if (MemberState *const one = m_state.find(id); one && counted)
+                    one->keyCount = *counted;
+                return Result<void>();
+            });
+    };
+    m_counting =
+        forEachCall(addresses.size(), maxListedMembers, this, count).then(this, [this](const Result<void> &) {
             concludeSoon();
         });
 }
@@ -359,6 +396,18 @@ bool ClusterMonitor::isTrusted(const QUrl &address) const
 void ClusterMonitor::compareHashes(bool skipsStuck)
 {
     m_hashes.start(skipsStuck);
+}
+
+std::unique_ptr<SnapshotStream> ClusterMonitor::openSnapshot(const MemberState &member) const
+{
+    return m_sources.openSnapshot(member.directEndpoint());
+}
+
+void ClusterMonitor::markSnapshotSaved(quint64 memberId)
+{
+    if (MemberState *const one = m_state.find(memberId))
+        one->snapshotAt = steadyNow();
+    concludeSoon();
 }
 
 QUrl ClusterMonitor::endpointFor(const MemberChange &change) const

@@ -13,6 +13,7 @@
 #include <QUrl>
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -72,6 +73,11 @@ public:
     /// follows. `skipsStuck` leaves out those whose reads hang, which may take minutes to fail.
     void compareHashes(bool skipsStuck = false);
 
+    /// Starts a snapshot of this member alone. Only for the v3 API.
+    [[nodiscard]] std::unique_ptr<SnapshotStream> openSnapshot(const MemberState &member) const;
+    /// Sets MemberState::snapshotAt.
+    void markSnapshotSaved(quint64 memberId);
+
     /// Where a change has to go; empty = to the endpoint in use.
     [[nodiscard]] QUrl endpointFor(const MemberChange &change) const;
     /// Sends a change once. If the answer is lost, reads whether it has happened. If that does not show the
@@ -106,6 +112,7 @@ private:
     void concludeSoon();
     void conclude();
     void askAuthentication();
+    void countKeysIfDiverged();
     void recordWhenAnswered(int waitsLeft);
     void record();
     [[nodiscard]] Call<void> checkWhetherApplied(const MemberChange &change, const Error &error,
@@ -123,6 +130,8 @@ private:
     Call<std::vector<Member>> m_listing;
     Call<std::vector<Alarm>> m_alarming;
     Call<bool> m_askingAuthentication;
+    Call<void> m_counting;
+    qint64 m_countedAt = 0;
     std::optional<qint64> m_authenticationAskedAt; // empty = it is due
     qint64 m_ticks = 0;
     bool m_isReadingDue = false;

@@ -10,6 +10,7 @@
 #include <QUrl>
 
 #include <functional>
+#include <memory>
 #include <vector>
 
 namespace etcdscope {
@@ -55,7 +56,10 @@ struct ClusterSources
     std::function<bool(quint64 clusterId)> isExpected;
     std::function<bool()> isTunnelDown;
     bool isV2 = false;
-    PeerCertificateChecks::Connect findExpiredCertificate = {};
+    PeerCertificateChecks::Connect readPeerCertificate = {};
+    /// These two ask only the member at `address`, without a quorum. They are empty for the v2 API.
+    std::function<Call<MemberState::KeyCount>(const QUrl &address)> countKeys = {};
+    std::function<std::unique_ptr<SnapshotStream>(const QUrl &address)> openSnapshot = {};
 
     [[nodiscard]] SessionRoutes routes() const
     {

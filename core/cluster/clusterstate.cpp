@@ -222,16 +222,9 @@ void MemberState::takeMetrics(Metrics answer, qint64 time)
     metrics.emplace_back(time, std::move(answer));
 }
 
-quint64 HashCheck::oddMember() const
+bool MemberState::hasExpiredPeerCertificate() const
 {
-    std::map<quint32, std::vector<quint64>> members; // by hash
-    for (const auto &[id, one] : hashes)
-        members[one.hash].push_back(id);
-    const auto odd =
-        std::ranges::find_if(members, [](const auto &group) { return group.second.size() == 1; });
-    return isComparable() && hashes.size() > 2 && members.size() == 2 && odd != members.end()
-               ? odd->second.front()
-               : 0;
+    return peerCertificate && peerCertificate->end <= QDateTime::currentDateTimeUtc();
 }
 
 bool HashCheck::differs() const
@@ -281,6 +274,16 @@ std::vector<const MemberState *> ClusterState::missingVoters() const
             voters.push_back(&one);
     }
     return voters;
+}
+
+std::vector<quint64> ClusterState::expiredPeers() const
+{
+    std::vector<quint64> ids;
+    for (const MemberState &one : members) {
+        if (one.hasExpiredPeerCertificate())
+            ids.push_back(one.member.id);
+    }
+    return ids;
 }
 
 qsizetype ClusterState::advertisersOf(const QString &clientUrl) const
@@ -345,7 +348,7 @@ bool ClusterState::isLinkInDoubt() const
 
 bool ClusterState::needsMoreMetrics() const
 {
-    return isLinkInDoubt() ||
+    return isLinkInDoubt() || stalledWrites.isSuspected() ||
            std::ranges::count(members, MemberState::Hang::Suspected, &MemberState::hang) > 0;
 }
 

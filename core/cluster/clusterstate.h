@@ -107,12 +107,18 @@ struct MemberState
         NeverStarted,
     };
 
-    /// Which write to its disk the member waits for. See progress.h.
+    /// Why the member makes no progress. See progress.h.
     enum class Hang {
         None,
-        Suspected, ///< the next metrics will tell
-        Log,       ///< it casts no vote, but still reports its last state
-        Database,  ///< it answers no request, but still votes
+        Suspected,   ///< the next metrics will tell
+        Log,         ///< it casts no vote, but still reports its last state
+        Database,    ///< it answers no request, but still votes
+        Unexplained, ///< it stores no new entries, and its disk is not shown to be the cause
+    };
+    struct KeyCount
+    {
+        qint64 revision = 0;
+        qint64 keys = 0;
     };
 
     Member member;
@@ -136,11 +142,13 @@ struct MemberState
     qint64 restartedAt = 0;      ///< when its metrics last showed a new process
     double processStart = 0;     ///< as Metrics::startTime
     qint64 processSeenAt = 0;
-    Reading now;                                           ///< a member that is down keeps its sizes
-    std::deque<Reading> history;                           ///< oldest first
-    std::deque<std::pair<qint64, Metrics>> metrics;        ///< the answers of the last minute
-    std::vector<CertificateDate> certificates;             ///< its chain at `endpoint`, its own first
-    std::optional<CertificateDate> expiredPeerCertificate; ///< seen at its peer URL during this outage
+    Reading now;                                    ///< a member that is down keeps its sizes
+    std::deque<Reading> history;                    ///< oldest first
+    std::deque<std::pair<qint64, Metrics>> metrics; ///< the answers of the last minute
+    std::vector<CertificateDate> certificates;      ///< its chain at `endpoint`, its own first
+    std::optional<CertificateDate> peerCertificate; ///< the last one seen at its peer URL
+    std::optional<KeyCount> keyCount;               ///< read only while the members' data differs
+    qint64 snapshotAt = 0; ///< when the user last saved a snapshot of this very member
     MemberEvidence evidence;
     DiskTrend disk;
     WatcherTrend watchers;
@@ -156,12 +164,20 @@ struct MemberState
     {
         return isBalanced && !ownEndpoint.isEmpty() ? ownEndpoint : endpoint;
     }
+    [[nodiscard]] bool hasDirectEndpoint() const
+    {
+        return isKnownToRun() && (!isBalanced || !ownEndpoint.isEmpty());
+    }
     /// It has restarted or dropped out between `after` and `time`. Several sources can tell of one outage.
     void noteOutage(qint64 after, qint64 time);
     [[nodiscard]] bool answers() const { return reach == Reach::Answers; }
     [[nodiscard]] bool isKnownToRun() const { return answers() || reach == Reach::Refuses; }
     [[nodiscard]] bool isUnreachable() const { return reach == Reach::Down || reach == Reach::Lost; }
-    [[nodiscard]] bool hangs() const { return hang == Hang::Log || hang == Hang::Database; }
+    [[nodiscard]] bool hangs() const { return hasHangingDisk() || hang == Hang::Unexplained; }
+    [[nodiscard]] bool hasHangingDisk() const { return hang == Hang::Log || hang == Hang::Database; }
+    /// A restart outdates a snapshot, because the member's files may have been exchanged.
+    [[nodiscard]] bool hasSnapshot() const { return snapshotAt > restartedAt; }
+    [[nodiscard]] bool hasExpiredPeerCertificate() const;
     /// The calls of the last minute, the most frequent first. Empty before the second answer of /metrics.
     [[nodiscard]] std::vector<CallRate> callsByKind() const;
     /// Adds an answer of /metrics, and works out the figures that come from it.
@@ -212,8 +228,6 @@ struct HashCheck
     qint64 time = 0;                      ///< when they were asked for, as steadyNow()
     bool isRequired = false;              ///< the cluster does not count as checked without them
 
-    /// The member that alone differs from two or more others; 0 = there is none.
-    [[nodiscard]] quint64 oddMember() const;
     [[nodiscard]] bool differs() const;
     [[nodiscard]] bool isComparable() const; ///< all have compacted to the same revision
 };
@@ -262,6 +276,9 @@ struct ClusterState
     std::optional<QuotaForecast> quotaWarning; ///< the forecast, while it is worth a warning
     std::map<ClusterGraph::Ends, BrokenLink> brokenLinks;
     bool awaitsLinkTraffic = false; ///< the next metrics will show whether an unknown link works
+    Symptom stalledWrites;          ///< a write waits, and the commit index stays at `stalledIndex`
+    qint64 stalledIndex = 0;
+    qint64 leftAloneAt = 0; ///< when all members but one left the list at once; 0 = there are others again
 
     [[nodiscard]] const MemberState *find(quint64 id) const;
     [[nodiscard]] MemberState *find(quint64 id)
@@ -276,6 +293,8 @@ struct ClusterState
     [[nodiscard]] std::vector<const MemberState *> runningVoters() const;
     /// The voters that are unreachable, hang or were never started, unless the graph shows that they are up.
     [[nodiscard]] std::vector<const MemberState *> missingVoters() const;
+    /// The members whose peer certificate has expired. Open links outlive it, but new ones fail.
+    [[nodiscard]] std::vector<quint64> expiredPeers() const;
     /// Every member that advertises this URL.
     [[nodiscard]] qsizetype advertisersOf(const QString &clientUrl) const;
     /// No member tells this user its status. etcd 3.6 tells it, and so its alarms, only to root.
@@ -289,7 +308,7 @@ struct ClusterState
     [[nodiscard]] bool hasQuorumInReach() const;
     /// Whether more metrics will soon settle the state of a link.
     [[nodiscard]] bool isLinkInDoubt() const;
-    /// The same for a link or for a member that may hang.
+    /// The same for a link, for a member that may hang, or for writes that may be stalled.
     [[nodiscard]] bool needsMoreMetrics() const;
     /// The share of the leader's log that a member has, from 0 to 1; empty = not known. A promotion needs
     /// 0.9.

@@ -53,8 +53,9 @@ bool haveConflict(const MemberState &one, const MemberState &other)
             conflictsWithFormer(one, other.evidence) || conflictsWithFormer(other, one.evidence));
 }
 
-/// Whether `one` is to blame for a conflict with another member. The blame goes to the member whose applied
-/// index minus revision is further from that of the others. In a tie, the one that lacks writes is blamed.
+/// Whether a conflict puts the data of `one` in doubt. Without a majority of the voters on its side, it
+/// always does. Under load, a member with a few lost writes may conflict with only some others. Then the
+/// blame goes to the member whose applied index minus revision is further from that of the others.
 bool isOddOneOut(const ClusterState &state, const MemberState &one)
 {
     const auto offsetOf = [](const MemberState &member) {
@@ -66,8 +67,14 @@ bool isOddOneOut(const ClusterState &state, const MemberState &one)
             distance += isComparable(other) ? std::abs(offsetOf(member) - offsetOf(other)) : 0;
         return std::pair(distance, offsetOf(member));
     };
+    const auto agrees = [&one](const MemberState &other) {
+        return !other.member.isLearner && isComparable(other) &&
+               (&other == &one || !haveConflict(one, other));
+    };
+    const bool lacksMajority = 2 * std::ranges::count_if(state.members, agrees) <= state.voterCount();
     return std::ranges::any_of(state.members, [&](const MemberState &other) {
-        return haveConflict(one, other) && oddness(one) > oddness(other);
+        return haveConflict(one, other) &&
+               ((lacksMajority && &other != &one) || oddness(one) > oddness(other));
     });
 }
 

@@ -155,6 +155,22 @@ void addFigureFindings(std::vector<ClusterFinding> &findings, const MemberState 
     addOpenFiles(findings, member);
 }
 
+void addHighQuotaUse(std::vector<ClusterFinding> &findings, const ClusterState &state)
+{
+    using enum ClusterFinding::Kind;
+    ClusterFinding fullest{.kind = HighQuotaUse, .figure = alertLimits::highQuotaShare};
+    for (const MemberState &one : state.members) {
+        const double share = one.now[Figure::DatabaseSize] / one.now[Figure::Quota];
+        if (one.isKnownToRun() && share >= fullest.figure)
+            fullest = {.kind = HighQuotaUse, .memberId = one.member.id, .figure = share};
+    }
+    const auto isOfSpace = [](const ClusterFinding &one) {
+        return one.kind == NoSpace || one.kind == NearQuota || one.kind == FillsUp || one.kind == Unused;
+    };
+    if (fullest.memberId != 0 && std::ranges::none_of(findings, isOfSpace))
+        findings.push_back(fullest);
+}
+
 bool hasSeveralRejectedWrites(const MemberState &member)
 {
     return increaseOf(member, &Metrics::rejectedWrites) >= minFailedCalls;

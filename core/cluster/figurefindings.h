@@ -14,4 +14,7 @@ void addFigureFindings(std::vector<ClusterFinding> &findings, const MemberState 
 /// Whether enough writes were rejected in the last minute that more readings may lead to a finding.
 [[nodiscard]] bool hasSeveralRejectedWrites(const MemberState &member);
 
+/// Adds one note on the fullest member, unless `findings` already has a warning about space.
+void addHighQuotaUse(std::vector<ClusterFinding> &findings, const ClusterState &state);
+
 } // namespace etcdscope

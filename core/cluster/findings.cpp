@@ -3,6 +3,7 @@
 
 #include "core/cluster/checkup.h"
 #include "core/cluster/clockdrift.h"
+#include "core/cluster/divergence.h"
 #include "core/cluster/figurefindings.h"
 #include "core/cluster/peerview.h"
 #include "core/cluster/quorum.h"
@@ -49,6 +50,7 @@ public:
         quorum();
         links();
         cluster();
+        data();
         settings();
         for (const MemberState &one : m_state.members) {
             reach(one);
@@ -58,6 +60,7 @@ public:
             if (one.answers())
                 errors(one);
         }
+        addHighQuotaUse(m_found, m_state);
         addCheckUp(m_found, m_state, m_now);
         std::ranges::stable_sort(m_found, {},
                                  [](const ClusterFinding &one) { return std::pair(one.severity, one.kind); });
@@ -105,8 +108,7 @@ private:
         const bool doesAnyServe = std::ranges::any_of(m_state.runningVoters(), [](const MemberState *voter) {
             return !voter->evidence.failingReads.isConfirmed;
         });
-        add(evidence.diverged.isConfirmed, Diverged, id);
-        add(one.hangs(), DiskHangs, id);
+        add(one.hangs(), one.hasHangingDisk() ? DiskHangs : NoProgress, id);
         add((evidence.otherLeader.isConfirmed && !evidence.isStale) || isCutOffLearner(one), CutOff, id);
         // Only the metrics name a member that refuses its status. A balancer can take them from another one.
         const bool isCertain = one.answers() || one.ownEndpoint == one.endpoint ||
@@ -115,12 +117,27 @@ private:
                                                 .severity = doesAnyServe ? Warning : Critical,
                                                 .memberId = isCertain ? id : 0,
                                                 .endpoint = isCertain ? QUrl() : one.endpoint});
-        add(evidence.stalled.isConfirmed, Stalled, id);
+        add(evidence.stalled.isConfirmed && one.hang != MemberState::Hang::Unexplained, Stalled, id);
         add(evidence.otherList.isConfirmed, ListDiffers, id);
         add(one.isKnownToRun() && one.metrics.size() > 1 && one.disk.isConfirmed(), SlowDisk, id,
             one.disk.p99);
         const double drift = clockDriftOf(m_state, one);
-        add(drift != 0, ClockDrift, id, drift);
+        if (drift != 0) // the others may share a wrong time source
+            add(true, ClockDrift, hasThisComputersTime(one) ? 0 : id, drift, one.member.name);
+    }
+
+    void data()
+    {
+        const Divergence divergence = Divergence::of(m_state);
+        std::set<std::pair<ClusterFinding::Kind, quint64>> found;
+        for (const quint64 id : divergence.members) {
+            if (m_state.find(id)->evidence.diverged.isConfirmed)
+                found.emplace(Diverged, divergence.hasMajority ? id : 0);
+            if (hasMinorityHash(m_state, id))
+                found.emplace(HashesDiffer, divergence.hasMajority ? id : 0);
+        }
+        for (const auto &[kind, id] : found)
+            add(true, kind, id);
     }
 
     /// A learner goes on naming its leader, so only their link shows that it is cut off.
@@ -155,7 +172,9 @@ private:
         const bool isAnyCutOff = std::ranges::any_of(m_state.members, [](const MemberState &one) {
             return !one.member.isLearner && one.evidence.otherLeader.isConfirmed;
         });
-        if (!isLeaderless && (missing > 0 || isAnyCutOff))
+        if (!isLeaderless && (now.writes == Prediction::No || m_state.stalledWrites.isConfirmed))
+            add(true, WritesFail);
+        else if (!isLeaderless && (missing > 0 || isAnyCutOff))
             add((missing > 0 && now.writes != Prediction::Yes) ||
                     !votersWhoseStopGives(m_graph, Prediction::No).empty(),
                 QuorumAtRisk);
@@ -201,7 +220,6 @@ private:
                  .memberId = soon->memberId,
                  .figure = soon->secondsLeft,
                  .rate = soon->bytesPerSecond});
-        add(m_state.hashes.differs(), HashesDiffer, m_state.hashes.oddMember());
         add(m_state.leaderChanges.size() >= alertLimits::leaderChanges, LeaderChanges, 0,
             double(m_state.leaderChanges.size()));
 
@@ -258,6 +276,9 @@ private:
         if (m_state.strayOf(id) || one.tlsError)
             return;
         add(one.outages.size() >= alertLimits::outages, CrashLoop, id, double(one.outages.size()));
+        constexpr qint64 together = 70'000; // the metrics, which show a restart, may be read once a minute
+        add(m_state.leftAloneAt != 0 && one.restartedAt > std::max<qint64>(m_state.leftAloneAt - together, 0),
+            MembersDropped, id);
         add(one.reach == Reach::Busy, Defragmenting, id);
         add(one.isUnreachable() && !one.hangs(), MemberDown, id);
         add(one.reach == Reach::NeverStarted, NeverStarted, id);

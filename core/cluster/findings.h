@@ -74,13 +74,17 @@ struct ClusterFinding
         NoSignIn,     ///< there is no leader, so etcd checks no password
         NoQuorum,
         NoLeader,
+        WritesFail, ///< although the members name a leader
         Corrupt,
         NoSpace,
-        HashesDiffer,
+        HashesDiffer, ///< this and Diverged name a member only if a majority agrees
         Diverged,
         QuorumAtRisk,
         TwoVoters,
         DiskHangs, ///< see MemberState::hang
+        NoProgress,
+        PeerCertificateEnds, ///< seconds left of `certificate`
+        MembersDropped,
         CrashLoop, ///< outages
         MemberDown,
         CutOff,
@@ -100,7 +104,7 @@ struct ClusterFinding
         SlowLog,         ///< p99
         SlowCommit,      ///< p99
         SlowPeers,       ///< p99, unless it rests on `lateAnswers`
-        ClockDrift,      ///< see clockDriftOf()
+        ClockDrift,      ///< see clockDriftOf(); without a member, `words` is the one that differs
         FailedCalls,     ///< share
         RejectedWrites,  ///< share of the Put and Txn calls
         LeaderChanges,   ///< how many
@@ -111,6 +115,7 @@ struct ClusterFinding
         Downgrade, ///< `words` is the target; empty = the members do not report one
         VersionsDiffer,
         Unused,       ///< bytes
+        HighQuotaUse, ///< share of the quota
         WatchersGrow, ///< by how many
         SlowWatchers, ///< how many
         NotCompacted, ///< revisions that are kept
@@ -131,6 +136,7 @@ struct ClusterFinding
         NoAuthentication, ///< `words` is an address that is not local
         NoTls,            ///< `words` is an address for clients
         NoPeerTls,        ///< `words` is an address for peers
+        WildcardAddress,  ///< `words` is that advertised URL
         SupportEnded,
         RareFault, ///< as KnownFault, but rare, or not known to hit this cluster
         UnknownRelease,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/health.h"
 #include "core/cluster/clockdrift.h"
+#include "core/cluster/divergence.h"
 
 #include <QDateTime>
 
@@ -16,7 +17,7 @@ namespace {
 /// Returns the check that fails because of this finding; empty = none.
 std::optional<Health::Kind> failedCheck(const ClusterFinding &finding)
 {
-    const bool isStillValid = finding.kind == ClusterFinding::Kind::CertificateEnds && finding.figure > 0;
+    const bool isStillValid = finding.certificate.end.isValid() && finding.figure > 0;
     return isStillValid ? std::nullopt : ClusterFinding::traitsOf(finding.kind).check;
 }
 
@@ -104,7 +105,7 @@ qint64 lastPassedAt(Health::Kind kind, const ClusterState &state, const MemberSt
     case Replication:
         return one.evidence.stalled.absentAt;
     case Revisions:
-        return one.evidence.diverged.absentAt;
+        return one.evidence.diverged.isConfirmed ? 0 : one.evidence.diverged.absentAt;
     case Alarms: // only a status with databaseInUse (etcd 3.4 and later) includes the alarms
         return one.answers() && one.status->databaseInUse > 0 ? statusAt : state.alarmsAskedAt;
     case Space:
@@ -114,13 +115,13 @@ qint64 lastPassedAt(Health::Kind kind, const ClusterState &state, const MemberSt
                    ? 0
                    : one.metrics.back().first;
     case Clocks:
-        return one.metrics.back().first;
+        return clockDriftOf(state, one) != 0 ? 0 : one.metrics.back().first;
     case Hashes:
         const HashCheck &check = state.hashes;
         const bool hasEnoughHashes =
             check.open == 0 && std::ssize(check.hashes) >= std::min(state.voterCount(), 2);
         const bool isJudged =
-            hasEnoughHashes && check.isComparable() && (!check.differs() || check.oddMember() != 0);
+            hasEnoughHashes && check.isComparable() && !hasMinorityHash(state, one.member.id);
         return isJudged && check.hashes.contains(one.member.id) ? check.time : 0;
     }
     return 0;

@@ -144,6 +144,7 @@ bool setListedMembers(ClusterState &state, std::vector<Member> members)
         rows.back().member = std::move(member);
     }
     state.members = std::move(rows);
+    std::erase_if(state.hashes.hashes, [&state](const auto &one) { return !state.find(one.first); });
     return true;
 }
 

@@ -43,8 +43,8 @@ std::optional<Observation> contactWith(const MemberState &one)
     using enum MemberState::Reach;
     const quint64 id = one.member.id;
     if (one.hangs())
-        return Observation{one.hang == MemberState::Hang::Log ? Kind::LogHangs : Kind::DatabaseHangs, 0, id,
-                           one.answeredAt};
+        return Observation{one.hang == MemberState::Hang::Database ? Kind::DatabaseHangs : Kind::LogHangs, 0,
+                           id, one.answeredAt};
     const bool hangs = one.evidence.isStale ||
                        (one.evidence.failingReads.isConfirmed && one.evidence.otherLeader.since == 0);
     switch (one.reach) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/peercertificatechecks.h"
 
+#include "core/base/steadytime.h"
 #include "core/cluster/checkup.h"
 #include "core/cluster/clusteranswers.h"
 
@@ -21,12 +22,18 @@ QUrl peerUrlToCheck(const Member &member, const ClusterState &state)
     });
     for (const QString &text : member.peerUrls.mid(0, maxMemberUrls)) {
         QUrl url(text, QUrl::StrictMode);
-        const bool hasHost = !url.host().isEmpty() && url.host() != u"0.0.0.0" && url.host() != u"::";
+        const bool hasHost = !url.host().isEmpty() && !isWildcardAddress(text);
         const bool isTlsAddress = url.scheme() == u"https" && url.port() > 0 && hasHost;
         if (isTlsAddress && (isClusterLocal || isNetworkAddress(text)))
             return url;
     }
     return {};
+}
+
+bool hasExpiringPeerCertificate(const MemberState &member)
+{
+    return member.peerCertificate &&
+           member.peerCertificate->end < QDateTime::currentDateTimeUtc().addDays(30);
 }
 
 } // namespace
@@ -37,35 +44,45 @@ PeerCertificateChecks::PeerCertificateChecks(Connect connect, ClusterState &stat
 {
 }
 
-void PeerCertificateChecks::checkNewOutages()
+void PeerCertificateChecks::checkDueMembers()
 {
-    std::erase_if(m_checks, [this](const auto &check) {
-        const MemberState *const member = m_state.find(check.first);
-        return !member || member->isKnownToRun() || member->reach == MemberState::Reach::Hidden;
-    });
+    std::erase_if(m_checks, [this](const auto &check) { return !m_state.find(check.first); });
     // Check nothing while no member answers, because this computer's network is then the likelier cause.
-    const bool canCheck = m_connect && std::ranges::any_of(m_state.members, &MemberState::isKnownToRun);
-    for (MemberState &member : m_state.members) {
+    if (!m_connect || std::ranges::none_of(m_state.members, &MemberState::isKnownToRun))
+        return;
+    for (const MemberState &member : m_state.members) {
         const quint64 id = member.member.id;
-        const auto former = m_checks.find(id);
-        if (former == m_checks.end())
-            member.expiredPeerCertificate.reset();
-        // Check again when the client port changes from refusing connections to timing out. That means a
-        // restart, which is when an expired peer certificate takes effect.
-        const bool isRunning = member.error && member.error->kind == ErrorKind::Timeout;
-        const bool isDue = former == m_checks.end() || (isRunning && !former->second.wasRunning);
-        if (!canCheck || !isDue || !member.isUnreachable() || member.expiredPeerCertificate)
-            continue;
-        const QUrl url = peerUrlToCheck(member.member, m_state);
-        if (url.isEmpty() || m_state.graph().isConnected(id))
+        if (member.reach == MemberState::Reach::Asking || member.member.name.isEmpty())
             continue;
         Check &check = m_checks[id];
-        check.wasRunning = isRunning;
-        check.call = m_connect(url).then(this, [this, id](const Result<CertificateDate> &expired) {
-            if (MemberState *const owner = m_state.find(id); owner && expired)
-                owner->expiredPeerCertificate = *expired;
+        // A client port that changes from refusing connections to timing out means a restart, which is when
+        // an expired peer certificate takes effect.
+        const auto silence =
+            member.error && !member.isKnownToRun() ? std::optional(member.error->kind) : std::nullopt;
+        const qint64 minutes = member.hasExpiredPeerCertificate()   ? 1
+                               : hasExpiringPeerCertificate(member) ? 10
+                                                                    : 60;
+        if (check.time != 0 && silence == check.silence &&
+            steadyNow() - check.time < minutes * DiskTrend::slowDiskWindowMilliseconds())
+            continue;
+        const QUrl url = peerUrlToCheck(member.member, m_state);
+        if (url.isEmpty())
+            continue;
+        check.time = steadyNow();
+        check.silence = silence;
+        check.call = m_connect(url).then(this, [this, id](const Result<CertificateDate> &seen) {
+            if (MemberState *const owner = m_state.find(id); owner && seen)
+                owner->peerCertificate = *seen;
             emit peerCertificateChecked();
         });
+    }
+}
+
+void PeerCertificateChecks::markExpiringDue()
+{
+    for (const MemberState &member : m_state.members) {
+        if (hasExpiringPeerCertificate(member))
+            m_checks[member.member.id].time = 0;
     }
 }
 

@@ -9,27 +9,30 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 
 namespace etcdscope {
 
-/// Finds out whether a member is down because its peer certificate has expired. Such a member runs but serves
-/// no clients, so only a TLS handshake with its peer URL distinguishes it from a dead member. etcd logs that
-/// handshake as a rejected connection, so it is made only once per outage.
+/// Reads the members' peer certificates with a TLS handshake at their peer URLs. Open links outlive a
+/// certificate, so nothing else shows its expiry before a restart fails. etcd logs each handshake as a
+/// rejected connection, so a valid certificate is read only once an hour, and when its member stops or
+/// starts.
 class PeerCertificateChecks final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(PeerCertificateChecks)
 
 public:
-    /// The call fails unless the server shows an expired certificate.
+    /// The call fails unless the server shows a certificate whose expiry matters.
     using Connect = std::function<Call<CertificateDate>(const QUrl &peerUrl)>;
 
-    /// `state` is borrowed, and gets the results in MemberState::expiredPeerCertificate. Without `connect`,
+    /// `state` is borrowed, and gets the results in MemberState::peerCertificate. Without `connect`,
     /// nothing is checked.
     PeerCertificateChecks(Connect connect, ClusterState &state);
 
-    /// Checks the members whose outage is new, and forgets the results of those that run again.
-    void checkNewOutages();
+    void checkDueMembers();
+    /// Makes the certificates due that expire soon, because the user may just have renewed them.
+    void markExpiringDue();
     [[nodiscard]] bool isWaiting() const;
 
 signals:
@@ -39,7 +42,8 @@ private:
     struct Check
     {
         Call<CertificateDate> call;
-        bool wasRunning = false; ///< at this check, the client port timed out instead of refusing
+        qint64 time = 0;                  ///< from steadyNow(); 0 = it is due
+        std::optional<ErrorKind> silence; ///< how the client port failed at this check
     };
 
     const Connect m_connect;

@@ -149,9 +149,10 @@ bool isSilentFollower(const MemberState &leader, const MemberState &peer)
 
 /// Judges the link by whether bytes are still sent to the peer. The active peers gauge can count a peer
 /// twice, and then stays at 1 after that peer is lost.
-PeerConnection connectionBySentBytes(const MemberState &witness, quint64 peerId)
+PeerConnection connectionBySentBytes(const MemberState &witness, const MemberState &peer)
 {
     using enum PeerConnection;
+    const quint64 peerId = peer.member.id;
     const PeerCounters now = witness.metrics.back().second.peer(peerId);
     const auto wasHigher = [&](const TimedMetrics &reading) {
         return reading.second.peer(peerId).active > now.active;
@@ -160,7 +161,10 @@ PeerConnection connectionBySentBytes(const MemberState &witness, quint64 peerId)
         return Disconnected;
     const std::optional<PeerCounters> recent = trafficWith(witness, peerId, aboutOneHeartbeat);
     const bool isStillSending = recent && recent->sentBytes > 0;
-    if (now.losses == 0 || now.active > 1 || now.sentBytes == 0 || isStillSending)
+    // From etcd 3.5 on, --raft-read-timeout lets a follower pause for any time between its heartbeats.
+    const bool mayPause =
+        missesHangingLinks(witness) && witness.metrics.back().second.isLeader == 0 && !peer.isUnreachable();
+    if (now.losses == 0 || now.active > 1 || now.sentBytes == 0 || isStillSending || mayPause)
         return Connected;
     const std::optional<PeerCounters> longer = trafficWith(witness, peerId, twoHeartbeats);
     return longer && longer->sentBytes == 0 ? Disconnected : NeedsAnotherReading;
@@ -204,7 +208,7 @@ PeerConnection peerConnection(const ClusterState &state, const MemberState &witn
     const bool mayLackLeader = metrics.hasLeader == 0 || witness.member.isLearner;
     if (isSilentFollower(witness, peer) || (recent && mayLackLeader && id == state.leaderId))
         return Disconnected;
-    if (const PeerConnection connection = connectionBySentBytes(witness, id); connection != Connected)
+    if (const PeerConnection connection = connectionBySentBytes(witness, peer); connection != Connected)
         return connection;
     if (!missesHangingLinks(witness))
         return Connected;
@@ -223,6 +227,19 @@ bool hasHeardSince(const MemberState &witness, quint64 peerId, qint64 time)
     const auto first = std::ranges::upper_bound(witness.metrics, time, {}, &TimedMetrics::first);
     return first != witness.metrics.end() && witness.metrics.back().second.peer(peerId).receivedBytes >
                                                  first->second.peer(peerId).receivedBytes;
+}
+
+bool hasSentRaftMessagesSince(const MemberState &member, qint64 time)
+{
+    constexpr double largestHeartbeat = 60; // bytes, on both streams
+    const auto first = std::ranges::upper_bound(member.metrics, time, {}, &TimedMetrics::first);
+    if (first == member.metrics.end())
+        return false;
+    const double heartbeats = double(member.metrics.back().first - first->first) / heartbeatInterval + 2;
+    return std::ranges::any_of(member.metrics.back().second.peers, [&](const auto &peer) {
+        return peer.second.sentBytes - first->second.peer(peer.first).sentBytes >
+               heartbeats * largestHeartbeat;
+    });
 }
 
 void recordHeartbeatRate(MemberState &witness)

@@ -27,6 +27,8 @@ enum class PeerConnection {
 [[nodiscard]] bool hasJustHeard(const MemberState &witness, quint64 peerId);
 /// The same, for its metrics after `time`.
 [[nodiscard]] bool hasHeardSince(const MemberState &witness, quint64 peerId, qint64 time);
+/// Whether the member's metrics after `time` show more bytes to a peer than the link's heartbeats explain.
+[[nodiscard]] bool hasSentRaftMessagesSince(const MemberState &member, qint64 time);
 
 /// Updates MemberState::linkChangesWhenAllHeard. Call it after each new reading.
 void recordHeartbeatRate(MemberState &witness);

@@ -41,7 +41,8 @@ void updateStaleness(MemberState &one)
 }
 
 /// A member that waits for its WAL handles no raft message. It misses new entries, and keeps a leader that
-/// the others have given up.
+/// the others have given up. Behind a link that drops large packets, it misses entries too, but still answers
+/// heartbeats. So the disk is named only if messages reach the member, and it sends none.
 Hang hangOfLog(const ClusterState &state, const MemberState &one)
 {
     // A sound member that hears nothing looks the same until its election timeout, which is often set to 5 s.
@@ -55,17 +56,24 @@ Hang hangOfLog(const ClusterState &state, const MemberState &one)
         return Hang::None;
     const qint64 since = one.evidence.failingReads.since;
     const auto isHeard = [&](const MemberState &peer) { return hasHeardSince(one, peer.member.id, since); };
-    const bool isCertain = one.hang == Hang::Log || one.answeredAt - since >= longestElectionWait ||
-                           std::ranges::any_of(state.members, isHeard);
-    return isCertain ? Hang::Log : Hang::Suspected;
+    const auto hearsIt = [&](const MemberState &peer) { return hasHeardSince(peer, one.member.id, since); };
+    if (hasSentRaftMessagesSince(one, since) || std::ranges::any_of(state.members, hearsIt))
+        return Hang::Unexplained;
+    const bool hasHadTimeToAnswer =
+        !one.metrics.empty() && one.metrics.back().first - since >= Symptom::patience;
+    if (one.hang == Hang::Log || (hasHadTimeToAnswer && std::ranges::any_of(state.members, isHeard)))
+        return Hang::Log;
+    return one.hangs() || one.answeredAt - since >= longestElectionWait ? Hang::Unexplained : Hang::Suspected;
 }
 
 /// A member that waits for its database file answers no request, but its metrics show committed entries that
 /// it does not apply.
 Hang hangOfDatabase(const MemberState &one)
 {
+    // While the Cluster page is hidden, the metrics can be older than several unanswered requests.
+    const qint64 maxAge = (one.hang == Hang::Database ? 8 : 2) * Symptom::patience;
     if (one.reach != MemberState::Reach::Down || !one.error || one.error->kind != ErrorKind::Timeout ||
-        one.metrics.empty() || one.metrics.back().first < one.unansweredAt - 2 * Symptom::patience)
+        one.metrics.empty() || one.metrics.back().first < one.unansweredAt - maxAge)
         return Hang::None;
     const Metrics &now = one.metrics.back().second;
     if (now.committed <= now.applied)
@@ -74,6 +82,24 @@ Hang hangOfDatabase(const MemberState &one)
         return reading.second.applied == now.applied && reading.second.committed > now.applied;
     });
     return one.metrics.back().first - first->first >= Symptom::patience ? Hang::Database : Hang::Suspected;
+}
+
+/// Writes are stalled if the leader has had one waiting at two readings, and nothing was committed in
+/// between. They stay so until the commit index moves, because a client that gives up does not repair
+/// anything.
+void checkWrites(ClusterState &state)
+{
+    qint64 committed = 0;
+    for (const MemberState &one : state.members)
+        committed = std::max(committed, one.isKnownToRun() ? committedIndexOf(one) : 0);
+    const MemberState *const leader = state.find(state.leaderId);
+    if (std::exchange(state.stalledIndex, committed) != committed || !leader || !leader->isKnownToRun() ||
+        leader->metrics.empty()) {
+        state.stalledWrites = {};
+    } else if (!state.stalledWrites.isConfirmed) {
+        const auto &[time, now] = leader->metrics.back();
+        state.stalledWrites.recordPresence(now.pending > 0 && qint64(now.applied) == committed, time);
+    }
 }
 
 } // namespace
@@ -88,6 +114,7 @@ void checkProgress(ClusterState &state)
     }
     for (MemberState &one : state.members)
         one.hang = one.isKnownToRun() ? hangOfLog(state, one) : hangOfDatabase(one);
+    checkWrites(state);
 }
 
 quint64 namedLeaderOf(const ClusterState &state)

@@ -8,8 +8,8 @@
 
 namespace etcdscope {
 
-/// Updates MemberEvidence::isStale and MemberState::hang. Call it before anything is concluded from what the
-/// members say of their leader.
+/// Updates MemberEvidence::isStale, MemberState::hang and ClusterState::stalledWrites. Call it before
+/// anything is concluded from what the members say of their leader.
 void checkProgress(ClusterState &state);
 
 /// The leader that the members name in their status; 0 = none. A stale member counts only if no other voter

@@ -49,8 +49,9 @@ struct Survivor
     QByteArray version = {};
     std::vector<Member> members = {};
     Flaw flaw = Flaw::None;
-    bool isInUse = false;  ///< a running member used the files while they were read
-    bool isForced = false; ///< the result of shouldForceNewCluster()
+    bool isInUse = false;     ///< a running member used the files while they were read
+    bool isForced = false;    ///< the result of shouldForceNewCluster()
+    bool hasDiverged = false; ///< a running member whose data is known to differ from that of others
 
     /// The term of the last WAL entry. A running member reports only its current term. That grows with each
     /// failed election, so it says nothing about the member's data.

@@ -253,6 +253,16 @@ bool isAheadWithLowerRevision(const Survivor &one, const Survivor &other)
     return one.keptIndex > other.keptIndex && one.revision > 0 && one.revision < other.revision;
 }
 
+/// Two running members are left to Survivor::hasDiverged, because a status is not read atomically.
+bool haveOtherRevisionAtSameIndex(const Survivor &one, const Survivor &other)
+{
+    const auto isSound = [](const Survivor &which) {
+        return which.flaw == Survivor::Flaw::None && which.revision > 0;
+    };
+    return isSound(one) && isSound(other) && !(one.path.isEmpty() && other.path.isEmpty()) &&
+           one.keptIndex == other.keptIndex && one.revision != other.revision;
+}
+
 void findMissingMembers(SurvivorComparison &comparison, const std::vector<size_t> &order)
 {
     for (const size_t one : order) {
@@ -310,6 +320,8 @@ SurvivorComparison SurvivorComparison::of(std::vector<Survivor> survivors,
             const std::optional<qint64> fork = forkOfLogs(all[one], all[other], isCancelled);
             forks[one][other] = forks[other][one] = fork;
             result.isSplit |= fork && *fork <= std::min(all[one].keptIndex, all[other].keptIndex);
+            result.isSplit |= all[one].hasDiverged || all[other].hasDiverged ||
+                              haveOtherRevisionAtSameIndex(all[one], all[other]);
             result.isSplit |= hasTerms && (isAheadWithLowerRevision(all[one], all[other]) ||
                                            isAheadWithLowerRevision(all[other], all[one]));
         }

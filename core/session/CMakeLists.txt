@@ -9,13 +9,13 @@ etcdscope_room(
   clusterlink.h
   clustersources.cpp
   clustersources.h
-  expiredcertificate.cpp
-  expiredcertificate.h
   link.cpp
   link.h
   logmark.h
   memberversions.cpp
   memberversions.h
+  peercertificate.cpp
+  peercertificate.h
   profilesettings.cpp
   profilesettings.h
   proxyroute.cpp

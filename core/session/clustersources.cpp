@@ -9,10 +9,12 @@
 #include "core/net/transporterror.h"
 #include "core/net/unixendpoint.h"
 #include "core/session/clientendpoints.h"
-#include "core/session/expiredcertificate.h"
+#include "core/session/peercertificate.h"
 #include "core/session/session.h"
+#include "core/store/listedpage.h"
 #include "core/tunnel/tunnel.h"
 #include "core/v2/serverapi.h"
+#include "core/v3/v3maintenance.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -233,6 +235,17 @@ std::function<bool()> followUploads(NetworkAccess &network, const Link &link)
     };
 }
 
+Call<MemberState::KeyCount> countKeysAt(Link &link, const QUrl &address)
+{
+    return listPage(link.keys().store(),
+                    {.serializable = true, .countOnly = true, .deadline = 4'500, .member = address}, &link)
+        .transform([](const Result<ListedPage> &page) -> Result<MemberState::KeyCount> {
+            if (!page)
+                return page.error();
+            return MemberState::KeyCount{.revision = page->position.value, .keys = page->total};
+        });
+}
+
 } // namespace
 
 Call<Metrics> fetchMetrics(Session &session, QUrl url)
@@ -253,7 +266,7 @@ ClusterSources clusterSourcesOf(Session &session)
                !(tls.certificateFile.isEmpty() && tls.keyFile.isEmpty());
     };
     const std::function<bool()> isUploading = followUploads(session.network(), link);
-    return {
+    ClusterSources sources{
         .members = *link.members(),
         .maintenance = *link.maintenance(),
         .endpoints = [&link] { return link.endpoints()->inTurn(); },
@@ -303,8 +316,13 @@ ClusterSources clusterSourcesOf(Session &session)
         .isTunnelDown =
             [&session] { return session.tunnel() && session.tunnel()->state() != Tunnel::State::Up; },
         .isV2 = link.api() == Api::V2,
-        .findExpiredCertificate =
-            [&session](const QUrl &url) { return findExpiredCertificate(session.network(), url); }};
+        .readPeerCertificate =
+            [&session](const QUrl &url) { return readPeerCertificate(session.network(), url); }};
+    if (auto *const v3 = dynamic_cast<V3Maintenance *>(link.maintenance())) {
+        sources.countKeys = [&link](const QUrl &address) { return countKeysAt(link, address); };
+        sources.openSnapshot = [v3](const QUrl &address) { return v3->snapshotAt(address); };
+    }
+    return sources;
 }
 
 } // namespace etcdscope

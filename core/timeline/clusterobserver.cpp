@@ -2,6 +2,7 @@
 #include "core/timeline/clusterobserver.h"
 
 #include "core/cluster/clustermonitor.h"
+#include "core/cluster/divergence.h"
 #include "core/cluster/health.h"
 
 #include <algorithm>
@@ -142,6 +143,10 @@ void ClusterObserver::detectFailedChecks(const ClusterState &state)
         if (finding.kind == LinkDown)
             record(Health::Kind::Replication,
                    nameOf(finding.link.first) + QStringLiteral(" ↔ ") + nameOf(finding.link.second));
+        if (finding.memberId == 0 && (finding.kind == Diverged || finding.kind == HashesDiffer)) {
+            for (const quint64 id : Divergence::of(state).members)
+                record(finding.kind == Diverged ? Health::Kind::Revisions : Health::Kind::Hashes, nameOf(id));
+        }
     }
     for (auto &[key, id] : ended)
         endOngoingEvent(id, m_now.wall);

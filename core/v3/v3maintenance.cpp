@@ -239,4 +239,9 @@ std::unique_ptr<SnapshotStream> V3Maintenance::snapshot()
     return std::make_unique<V3SnapshotStream>(*m_channel);
 }
 
+std::unique_ptr<SnapshotStream> V3Maintenance::snapshotAt(const QUrl &endpoint)
+{
+    return std::make_unique<V3SnapshotStream>(m_channel->at(endpoint));
+}
+
 } // namespace etcdscope

@@ -36,6 +36,8 @@ public:
     [[nodiscard]] Call<quint32> hashDatabase(const MemberAddress &member) override;
     [[nodiscard]] Call<void> downgrade(DowngradeAction action, const QByteArray &version) override;
     [[nodiscard]] std::unique_ptr<SnapshotStream> snapshot() override;
+    /// Like snapshot(), from the member at this address. The login goes where that of probe() does.
+    [[nodiscard]] std::unique_ptr<SnapshotStream> snapshotAt(const QUrl &endpoint);
 
 private:
     [[nodiscard]] static Call<MemberStatus> statusOf(Channel &member, const VersionSeen &versionSeen);

@@ -8,9 +8,11 @@ add_test(NAME health_faults COMMAND ${play} --rounds 16 --jobs 2)
 add_test(NAME one_fault COMMAND ${play} --seed 1 --round 2) # a starved member
 set_tests_properties(health_faults one_fault PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 900 PROCESSORS 2)
 
-add_test(NAME incidents COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/incidents.py" "$<TARGET_FILE:etcdscope>")
+set(incidents "${CMAKE_CURRENT_SOURCE_DIR}/incidents.py" "$<TARGET_FILE:etcdscope>" "$<TARGET_FILE:health_watch>")
+add_test(NAME incidents COMMAND ${incidents} Incidents)
+add_test(NAME steady_findings COMMAND ${incidents} SteadyFindings)
 # The WAL of a follower beside a dead member, and the database of a follower. The slow tier has the other cases.
 add_test(NAME hanging_disks COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/graphs.py" --etcdscope "$<TARGET_FILE:etcdscope>" --only-now
                                     --case 53 --case 60)
-set_tests_properties(incidents hanging_disks PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 600)
-etcdscope_long_tests(health_faults hanging_disks)
+set_tests_properties(incidents steady_findings hanging_disks PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 600)
+etcdscope_long_tests(health_faults steady_findings hanging_disks)

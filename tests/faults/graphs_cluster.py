@@ -26,6 +26,9 @@ class Member:
         self.port, self.advertised_port, peer_port, relay_port = (reserve_port(cluster.cleanup) for _ in range(4))
         self.endpoint, self.address, self.peer_url = (f"http://127.0.0.1:{port}"
                                                       for port in (self.port, self.advertised_port, relay_port))
+        self.listen_url = f"http://127.0.0.1:{peer_port}"
+        if cluster.peer_tls:  # the relay could not tell who calls
+            self.peer_url = self.listen_url = f"https://127.0.0.1:{peer_port}"
         self.process = self.id = self.tracer = None
         self.etcd = cluster.etcds[len(cluster.members) % len(cluster.etcds)]
         self.flags = [flag.removeprefix(f"{name}:") for flag in cluster.flags if flag.startswith(("-", f"{name}:"))]
@@ -36,7 +39,7 @@ class Member:
     def start(self, *flags):
         cluster = self.cluster
         command = [self.etcd, f"--name={self.name}", f"--data-dir={cluster.folder / self.name}",
-                   f"--listen-peer-urls=http://127.0.0.1:{self.relay.target}", f"--initial-advertise-peer-urls={self.peer_url}",
+                   f"--listen-peer-urls={self.listen_url}", f"--initial-advertise-peer-urls={self.peer_url}",
                    f"--listen-client-urls={self.endpoint}", f"--advertise-client-urls={self.address}",
                    "--initial-cluster=" + ",".join(f"{member.name}={member.peer_url}" for member in cluster.members.values()),
                    *self.flags, *flags]
@@ -118,10 +121,11 @@ class Cluster:
     The members take turns with the programs in `etcds`. A flag such as "m1:--pre-vote" is for one member.
     """
 
-    def __init__(self, cleanup, names, etcds, etcdctl, flags=(), hanging=False):
+    def __init__(self, cleanup, names, etcds, etcdctl, flags=(), hanging=False, peer_tls=False):
         self.cleanup, self.etcds, self.etcdctl, self.flags, self.hanging = cleanup, etcds, etcdctl, flags, hanging
         self.folder = Path(cleanup.enter_context(tempfile.TemporaryDirectory(prefix="graphs-", dir=memory_folder())))
         self.cut, self.members, self.last_start = frozenset(), {}, 0
+        self.lossy, self.peer_tls = set(), peer_tls
         for name in names:
             self.members[name] = Member(self, name)
         for member in self.members.values():

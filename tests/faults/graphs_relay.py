@@ -14,6 +14,7 @@ from pathlib import Path
 REFUSAL_DELAY = 0.5
 IDLE_SECONDS = 60
 MAX_CONNECTIONS = 200
+LARGEST_PACKET = 1400
 NETLINK_SOCK_DIAG, SOCK_DIAG_BY_FAMILY, NLM_F_REQUEST = 4, 20, 1
 
 
@@ -45,9 +46,9 @@ class Relay:
             self.pass_on(caller, member)
 
     @staticmethod
-    def pass_on(caller, member, is_cut=lambda: False):
+    def pass_on(caller, member, is_cut=lambda: False, is_lossy=lambda: False):
         ends = {caller.fileno(): (caller, member), member.fileno(): (member, caller)}
-        waiting = select.poll()
+        waiting, stuck = select.poll(), set()
         for end in (caller, member):
             end.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             waiting.register(end, select.POLLIN)
@@ -56,7 +57,10 @@ class Relay:
                 source, sink = ends[descriptor]
                 if not (data := source.recv(65536)):
                     return
-                sink.sendall(data)
+                if len(data) > LARGEST_PACKET and is_lossy():
+                    stuck.add(descriptor)  # TCP delivers nothing that follows a lost packet
+                if descriptor not in stuck:
+                    sink.sendall(data)
 
 
 def socket_of(caller):
@@ -93,7 +97,10 @@ def shut_down(ends):
 
 
 class PeerRelay(Relay):
-    """Stands at a member's peer URL. The cluster's `cut` has sets of two names, and `hanging` says how they are cut."""
+    """Stands at a member's peer URL. The cluster's `cut` has sets of two names, and `hanging` says how they are cut.
+
+    The links of the members in its `lossy` drop large packets.
+    """
 
     def __init__(self, port, target, cluster, name):
         self.cluster, self.name = cluster, name
@@ -150,7 +157,7 @@ class PeerRelay(Relay):
             if is_stream:
                 self.streams[caller] = sender
             try:
-                self.pass_on(caller, member, lambda: self.is_cut(sender))
+                self.pass_on(caller, member, lambda: self.is_cut(sender), lambda: {sender, self.name} & self.cluster.lossy)
             finally:
                 del self.connections[caller]
                 self.streams.pop(caller, None)

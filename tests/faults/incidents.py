@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What `report` says of incidents with a known cause, on real servers.
 
-    tests/faults/incidents.py ETCDSCOPE [arguments of unittest]
+    tests/faults/incidents.py ETCDSCOPE HEALTH_WATCH [arguments of unittest]
 """
 import contextlib
 import email.utils
@@ -13,16 +13,20 @@ import shutil
 import socket
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 import unittest
+from pathlib import Path
 
-from cluster import reserve_port
+from cluster import make_certificates, openssl, reserve_port
 from graphs_cluster import Cluster
 from graphs_relay import Relay
-from processes import wait_until
+from processes import start, wait_until
 
 PROGRAM = os.path.abspath(sys.argv.pop(1))
+WATCHER = os.path.abspath(sys.argv.pop(1))
+LARGE_VALUE = "x" * 20_000
 
 
 class WrongClock(Relay):
@@ -47,13 +51,13 @@ class FailingProxy(Relay):
         caller.sendall(b"HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
 
 
-class Incidents(unittest.TestCase):
+class ClusterCase(unittest.TestCase):
     def setUp(self):
         self.cleanup = self.enterContext(contextlib.ExitStack())
 
-    def start(self, size=3, flags=()):
+    def start(self, size=3, flags=(), **options):
         names = [f"m{number + 1}" for number in range(size)]
-        self.cluster = Cluster(self.cleanup, names, ["etcd"], shutil.which("etcdctl"), flags)
+        self.cluster = Cluster(self.cleanup, names, ["etcd"], shutil.which("etcdctl"), flags, **options)
         self.assertEqual(self.cluster.members["m1"].etcdctl("put", "k", "v"), "")
         return self.cluster.members.values()
 
@@ -74,6 +78,128 @@ class Incidents(unittest.TestCase):
 
     def endpoints(self):
         return "--endpoints=" + ",".join(member.endpoint for member in self.cluster.members.values())
+
+    def log_findings(self, *members):
+        """What `report` says of these members' logs alone. A log has all starts of its member."""
+        return self.findings(*(f"--log={member.log}" for member in members))
+
+    def watch(self, *options, **variables):
+        """Yields the health that a tab in the background has, once a second."""
+        environment = {"HOME": str(self.cluster.folder), "LANG": "C.UTF-8", "ETCDSCOPE_REMOTE_RTT": "600000", **variables}
+        watcher = start(self.cleanup, [WATCHER, *options], environment, stdout=subprocess.PIPE)
+        return map(json.loads, self.cleanup.enter_context(watcher.stdout))
+
+    def first_with(self, healths, finding):
+        """The text of that finding in the first health that has it."""
+        for _, health in zip(range(90), healths):
+            if texts := [one["text"] for one in health["findings"] if one["id"] == finding]:
+                return texts[0]
+        return self.fail(f"there is no {finding}: {health['findings']}")
+
+    def of_members(self, field):
+        return [member[field] for member in self.report["members"]]
+
+
+class Incidents(ClusterCase):
+    def test_members_that_were_restored_from_their_own_snapshots_have_no_sound_one(self):
+        members = self.start()
+        first = self.cluster.members["m1"]
+        for number in range(2, 16):
+            self.assertEqual(first.etcdctl("put", f"k{number}", "v"), "")
+            if number % 5 == 0:
+                self.assertEqual(first.etcdctl("snapshot", "save", f"{self.cluster.folder}/m{number // 5}.db"), "")
+        peers = ",".join(f"{member.name}={member.peer_url}" for member in members)
+        for member in members:
+            member.kill()
+            data = self.cluster.folder / member.name
+            shutil.rmtree(data)
+            subprocess.run([shutil.which("etcdutl") or "etcdctl", "snapshot", "restore", f"{data}.db", f"--data-dir={data}",
+                            f"--name={member.name}", f"--initial-cluster={peers}",
+                            f"--initial-advertise-peer-urls={member.peer_url}"], check=True, capture_output=True)
+        for member in members:
+            member.start()
+        for member in members:
+            member.wait_until_ready()
+        text = self.findings(self.endpoints())["revisions-differ"]
+        self.assertIn("No two members are known to have the same data. m1: revision 6, 5 keys. m2: revision 11, 10 keys. "
+                      "m3: revision 16, 15 keys. Save a snapshot of each member first", text)
+        self.assertEqual(self.report["health"], "unhealthy")
+        revisions = next(check for check in self.report["checks"] if check["name"] == "revisions")
+        self.assertNotIn("passed", [member["status"] for member in revisions["members"]])
+
+    def test_peer_certificates_are_checked_before_a_restart_fails(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        make_certificates(folder)
+        (folder / "extensions").write_text("subjectAltName=IP:127.0.0.1\nextendedKeyUsage=serverAuth,clientAuth\n")
+        openssl(folder, "x509 -req -in leaf.csr -CA ca.crt -CAkey ca.key -extfile extensions -days 20 -out short.crt")
+
+        def install(name):
+            os.replace(shutil.copy(folder / f"{name}.crt", folder / "new.crt"), folder / "peer.crt")
+
+        install("short")
+        *_, last = self.start(flags=[f"--peer-cert-file={folder}/peer.crt", f"--peer-key-file={folder}/leaf.key",
+                                     f"--peer-trusted-ca-file={folder}/ca.crt", "--peer-client-cert-auth"], peer_tls=True)
+        self.assertRegex(self.findings(self.endpoints())["peer-certificate-ends"], "The peer certificate of m3 expires in 19 d")
+        self.assertEqual(self.of_members("ifStopped")[1:], ["yes", "yes"])
+        self.assertNotIn("log-peer-certificate", self.log_findings(last))  # our handshakes are no fault
+
+        install("expired")
+        self.assertIn("has expired", self.findings(self.endpoints())["peer-certificate-ends"])
+        self.assertEqual((self.report["health"], self.of_members("ifStopped")), ("degraded", ["unknown"] * 3))
+        self.assertEqual(self.run_program("report", self.endpoints()).stdout.count("Cannot rejoin"), 3)
+        healths = self.watch(self.endpoints(), ETCDSCOPE_DISK_WINDOW="2")
+        self.assertIn("The same applies to m2 and m3.", self.first_with(healths, "peer-certificate-ends"))
+
+        last.kill()
+        last.start()
+        wait_until(lambda: "certificate has expired" in last.log.read_text(), "the member rejoins")
+        self.assertIn("log-peer-certificate", self.log_findings(last))
+        install("valid")
+        last.wait_until_ready()
+        self.assertTrue(any("peer certificate" not in str(health["findings"]) for _, health in zip(range(60), healths)))
+
+    def test_a_link_that_drops_large_packets_is_no_hanging_disk(self):
+        leader, sound, starved = self.start()
+        self.cluster.lossy = {starved.name}
+        self.assertEqual(leader.etcdctl("put", "large", LARGE_VALUE), "")
+        findings = self.findings(self.endpoints())
+        self.assertRegex(findings["stalled"], "m3 stores no new entries.*large packets")
+        self.assertNotIn("disk-hangs", findings)
+        self.assertEqual((self.report["health"], self.report["writes"]), ("degraded", "yes"))
+
+        sound.kill()
+        self.assertNotEqual(leader.etcdctl("put", "k", "2", seconds=1), "")
+        findings = self.findings(self.endpoints())
+        self.assertEqual((self.report["health"], self.report["writes"]), ("unhealthy", "no"), findings)
+        self.assertNotIn("remove it", findings["member-down"])
+
+    def test_writes_fail_when_all_links_drop_large_packets(self):
+        leader, *_ = self.start()
+        self.cluster.lossy = {leader.name}
+        writer = self.cleanup.enter_context(leader.start_etcdctl("put", "large", LARGE_VALUE, seconds=30))
+        self.cleanup.callback(writer.kill)
+        wait_until(lambda: "etcd_server_proposals_pending 1" in leader.metrics(), "the write does not wait")
+        self.assertIn("writes-fail", self.findings(self.endpoints()))
+        self.assertEqual((self.report["health"], self.report["writes"]), ("unhealthy", "no"))
+
+    def test_a_forgotten_force_new_cluster_is_named_before_members_are_added(self):
+        first, *others = self.start()
+        healths = self.watch(self.endpoints())
+        self.assertTrue(any(health["checks"][8]["status"] == "passed" for _, health in zip(range(60), healths)))  # metrics
+        first.kill()
+        first.start("--force-new-cluster")
+        wait_until(lambda: not any(member.runs() for member in others), "the other members go on")
+        self.assertIn("Each start with --force-new-cluster", self.first_with(healths, "members-dropped"))
+        self.assertIn("Remove that flag before you add a member", self.findings(self.endpoints())["dead-endpoint"])
+
+    def test_a_member_with_a_cluster_of_its_own_is_not_called_never_started(self):
+        first, = self.start(1)
+        added = self.cluster.members["m2"] = type(first)(self.cluster, "m2")
+        self.assertEqual(first.etcdctl("member", "add", "m2", "--learner", f"--peer-urls={added.peer_url}"), "")
+        added.start(f"--initial-cluster=m2={added.peer_url}")
+        added.wait_until_ready()
+        text = self.findings(f"--endpoints={first.endpoint}")["never-started"]
+        self.assertRegex(text, "has not joined.*a cluster of its own")
 
     def test_a_clock_that_is_behind_is_named(self):
         members = self.start()
@@ -161,6 +287,21 @@ class Incidents(unittest.TestCase):
         done = self.run_program("report", self.endpoints())
         self.assertIn("Would lose quorum", done.stdout)
         self.assertEqual(done.returncode, 0, done.stdout)
+
+
+class SteadyFindings(ClusterCase):
+    """A finding must stay while its evidence stands. Each case watches for some rounds of metrics."""
+
+    def test_a_hanging_database_stays_named(self):
+        leader, _, hanging = self.start()
+        healths = self.watch(self.endpoints())
+        self.assertTrue(any(health["checks"][8]["status"] == "passed" for _, health in zip(range(60), healths)))
+        hanging.hang("db")
+        for _ in range(3):
+            self.assertEqual(leader.etcdctl("put", "k", "2"), "")
+            next(healths)
+        self.first_with(healths, "disk-hangs")
+        self.assertEqual([health["findings"][0]["id"] for _, health in zip(range(40), healths)], ["disk-hangs"] * 40)
 
 
 if __name__ == "__main__":

@@ -44,8 +44,10 @@ void ClusterWorkspace::replaceMember()
         connect(m_replacement, &ReplaceMemberPage::changeRequested, this, askForStep);
         connect(m_replacement, &ReplaceMemberPage::copyRequested, this, &ClusterWorkspace::copy);
     }
-    if (!m_replacement->isUnfinished() && selected())
+    if (!m_replacement->isUnfinished() && selected()) {
+        m_monitor.compareHashes(true); // members can have different keys at the same revision
         m_replacement->start(selected()->member);
+    }
     showPage(m_replacement);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/membersheet.h"
 
+#include "ui/text/cluster/divergencetext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/cluster/quorumtext.h"
 #include "ui/workspace/writetarget.h"
@@ -214,6 +215,10 @@ QString MemberSheet::problem() const
     const MemberChange wanted = change();
     const ClusterState &state = m_monitor.state();
     const MemberState *const one = state.find(wanted.id);
+    if (wanted.kind == Remove && predictWrites(state.graph()) == Prediction::No)
+        return tr("Without a quorum, no member can be removed. Repair the missing members first.");
+    if (QString risk = DivergenceText::whyDataIsAtRisk(state, wanted); !risk.isEmpty())
+        return risk;
     if (wanted.adds())
         return addressProblem();
     if (!one)
@@ -228,7 +233,7 @@ QString MemberSheet::problem() const
                    ? tr("The last voting member cannot be removed.")
                    : QString();
     if (one->hangs())
-        return tr("The disk of %1 seems to hang.").arg(MemberText::name(state, wanted.id));
+        return MemberText::hangSentence(state, *one);
     if (one->isUnreachable() || one->reach == MemberState::Reach::NeverStarted)
         return tr("%1 is unreachable.").arg(MemberText::name(state, wanted.id));
     if (wanted.kind == Promote)

@@ -4,6 +4,7 @@
 #include "core/cluster/clustermonitor.h"
 #include "core/commands/shellcommand.h"
 #include "ui/cluster/clusteractions.h"
+#include "ui/text/cluster/divergencetext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/cluster/quorumtext.h"
 #include "ui/widgets/flatstyle.h"
@@ -48,6 +49,7 @@ ReplaceMemberPage::ReplaceMemberPage(const ClusterMonitor &monitor, const Cluste
         m_oldId = 0;
         m_actions.showBoard->trigger();
     });
+    addButton(actions.snapshot);
     m_next = addButton({}, "replaceMemberNext", [this] { runCurrentStep(); });
     setButtonRole(*m_next, ButtonRole::Main);
     orderTabsByLayout(*this);
@@ -133,7 +135,8 @@ QString ReplaceMemberPage::instructions() const
     case Step::Verify:
         break;
     }
-    return tr("The new member votes. Keep the old data directory until the hashes match. Alarms of the old "
+    return tr("The new member votes. Keep the old data directory, which may have keys that the others lack. "
+              "Alarms of the old "
               "member stay until you disarm them.");
 }
 
@@ -145,8 +148,14 @@ QString ReplaceMemberPage::whyStepIsBlocked() const
     if (state.leaderId == 0)
         return tr("The cluster has no leader.");
     const MemberState *const old = state.find(m_oldId);
-    if (!old)
-        return {};
+    if (!old) // the new member copies the leader's data when it starts
+        return currentStep() <= Step::Start
+                   ? DivergenceText::whyDataIsAtRisk(state, {.kind = MemberChange::Kind::AddLearner})
+                   : QString();
+    if (QString risk =
+            DivergenceText::whyDataIsAtRisk(state, {.kind = MemberChange::Kind::Remove, .id = m_oldId});
+        !risk.isEmpty())
+        return risk;
     if (m_monitor.isOnlyEndpoint(old->endpoint))
         return tr("This tab is connected only to %1. Connect to another member first.").arg(m_oldName);
     if (predictWrites(state.graph(), {Scenario::Kind::Remove, m_oldId}) == Prediction::No)

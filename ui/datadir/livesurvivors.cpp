@@ -2,6 +2,7 @@
 #include "ui/datadir/livesurvivors.h"
 
 #include "core/cluster/clustermonitor.h"
+#include "core/cluster/divergence.h"
 #include "core/cluster/memberdiff.h"
 #include "core/datadir/survivorlist.h"
 #include "core/session/session.h"
@@ -34,16 +35,21 @@ void LiveSurvivors::updateSurvivors()
 {
     const ClusterState &state = m_session.monitor()->state();
     for (const MemberState &one : state.members) {
+        const bool hasDiverged = Divergence::of(state).includes(one.member.id);
         // While there is a leader, do not update known members. Their indexes keep advancing, so statuses
         // from different moments cannot be compared.
-        if (!one.answers() || !one.status || (hasLeader() && m_known.contains(one.member.id)))
+        if (!one.answers() || !one.status ||
+            (hasLeader() && m_known.contains(one.member.id) &&
+             m_known[one.member.id].hasDiverged == hasDiverged))
             continue;
         Survivor survivor = Survivor::of(one.member, *one.status);
+        survivor.hasDiverged = hasDiverged;
         for (size_t i = 0; state.isListed && i < state.members.size(); ++i)
             survivor.members.push_back(state.members[i].member);
         Survivor &known = m_known[one.member.id];
         const auto figures = [](const Survivor &of) {
-            return std::tie(of.memberId, of.lastIndex, of.keptIndex, of.revision, of.flaw, of.members);
+            return std::tie(of.memberId, of.lastIndex, of.keptIndex, of.revision, of.flaw, of.members,
+                            of.hasDiverged);
         };
         if (figures(known) == figures(survivor))
             continue;

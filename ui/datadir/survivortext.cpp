@@ -24,7 +24,8 @@ QString SurvivorText::headline(const SurvivorComparison &comparison)
     if (comparison.survivors.empty())
         return tr("Add the data directory of each surviving member.");
     if (comparison.isSplit)
-        return tr("These members have diverged and applied different requests. Choose by their keys.");
+        return tr("These members have diverged and applied different requests. Keep a snapshot or the data "
+                  "directory of each, then choose by their keys.");
     if (!comparison.recommended)
         return tr("None of these can run alone. Open the newest in a tab, and use “Save as Snapshot…”.");
     const QString best = name(comparison.survivors[*comparison.recommended]);

@@ -15,6 +15,8 @@ etcdscope_room(
   cluster/clustermaplayout.cpp
   cluster/difftext.cpp
   cluster/difftext.h
+  cluster/divergencetext.cpp
+  cluster/divergencetext.h
   cluster/findingtext.cpp
   cluster/findingtext.h
   cluster/findingtextchecks.cpp

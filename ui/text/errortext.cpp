@@ -224,7 +224,7 @@ QString errorRemedy(const Error &error)
         return ErrorText::tr(
             "Add another member's address, or promote this member. Etcdscope reconnects automatically.");
     if (refusingAlarm(error) == "CORRUPT")
-        return ErrorText::tr("Replace the member named on the Cluster page, then disarm the alarm.");
+        return ErrorText::tr("Follow the steps on the Cluster page, then disarm the alarm.");
     if (isSilentHandshake(error))
         return ErrorText::remedy(ErrorKind::Timeout);
     if (error.isRedirect())

@@ -117,7 +117,7 @@ etcdscope_test_classes(ui_window CLASSES jumpwindow pastewindow LABELS ui integr
 etcdscope_test_classes(ui_window CLASSES linksocket menus palettewindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES cutlink LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES clusteridentity healthchecks membermetrics LABELS ui integration)
-etcdscope_test_classes(ui_window CLASSES deadmember deployments incidents LABELS ui integration)
+etcdscope_test_classes(ui_window CLASSES deadmember deployments divergedguides incidents LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES rollingupgrade v2window LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES notrace LABELS ui integration)
 # It is one function, which Qt Test would end after five minutes on a busy machine.

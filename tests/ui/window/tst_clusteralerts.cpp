@@ -81,7 +81,7 @@ private slots:
 
         cluster.at(0).etcdctl(
             {"member", "add", "late", "--learner", "--peer-urls=http://" + deafAddress().toLatin1()});
-        ETCDSCOPE_SOON(tabWord() == u"Not started");
+        ETCDSCOPE_SOON(tabWord() == u"Not joined");
         w.reset();
     }
 
@@ -91,7 +91,7 @@ private slots:
         QTest::addColumn<QString>("word");
         QTest::addColumn<QByteArray>("wayOut");
         QTest::newRow("NOSPACE") << "NOSPACE"_ba << u"Full"_s << "nothing has to be compacted or deleted"_ba;
-        QTest::newRow("CORRUPT") << "CORRUPT"_ba << u"Corrupt"_s << "Remove this member"_ba;
+        QTest::newRow("CORRUPT") << "CORRUPT"_ba << u"Corrupt"_s << "Save a snapshot"_ba;
     }
     void anAlarmShowsInATabBehind()
     {

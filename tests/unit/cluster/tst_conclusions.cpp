@@ -41,6 +41,8 @@ class TestConclusions : public QObject
         qint64 applied = 10;
         bool hangsOnLog = false;
         bool hangsOnDatabase = false;
+        bool missesEntries = false; ///< its link to the leader drops large packets
+        int pending = 0;
         double clock = 0; ///< seconds ahead
     };
 
@@ -70,7 +72,7 @@ class TestConclusions : public QObject
             probe.silentSince = 0;
             probe.answeredAt = m_now;
             if (server.hangsOnLog || (server.leaderId != 0 && m_servesReads))
-                probe.failingReads.recordPresence(server.hangsOnLog, m_now);
+                probe.failingReads.recordPresence(server.hangsOnLog || server.missesEntries, m_now);
             probe.memberId = probe.status.emplace().memberId = id;
             probe.status->version = server.version;
             probe.status->leaderId = server.leaderId;
@@ -95,6 +97,7 @@ class TestConclusions : public QObject
         metrics.clusterVersion = m_clusterVersion;
         metrics.committed = double(server.committed);
         metrics.applied = double(server.applied);
+        metrics.pending = server.pending;
         metrics.startTime = 1'000 + double(id);
         metrics.clock = {server.clock - 0.3, server.clock + 0.7};
         if (server.hasMetrics)
@@ -318,12 +321,16 @@ private slots:
     {
         QTest::addColumn<int>("secondsBefore");
         QTest::newRow("while we watch") << 3;
-        QTest::newRow("before we look") << 0;
+        QTest::newRow("before we look") << 0; // from 3.5 on, a follower may be silent for any time
     }
 
     void aPeerThatWasCountedTwiceCanDie()
     {
         QFETCH(int, secondsBefore);
+        if (secondsBefore == 0) {
+            m_servers[2].version = "3.4.37";
+            m_clusterVersion = QVersionNumber(3, 4);
+        }
         forwardPortOf(2);
         m_servers[2].peers[3] = {.active = 2, .sentBytes = 600};
         run(secondsBefore);
@@ -332,6 +339,18 @@ private slots:
         QVERIFY(!m_state.graph().isConnected(3));
         QVERIFY(secondsBefore > 0 || m_state.isLinkInDoubt());
         QCOMPARE(run(4), (Kinds{MemberDown, QuorumAtRisk}));
+    }
+
+    void aLongReadTimeoutIsNoLostLink()
+    {
+        for (auto &[id, server] : m_servers)
+            server.heartbeatInterval = 10'000;
+        m_servers[2].peers[3].losses = 1; // m3 has restarted
+        for (int second = 0; second < 60; ++second) {
+            run(1);
+            QCOMPARE(ifStopped(), "?yy");
+        }
+        QCOMPARE(m_everSeen, Kinds());
     }
 
     void aWorkingLinkThatEtcdCountsAsLostIsNotDown_data() { aMemberAtANewPeerAddressIsFound_data(); }
@@ -473,6 +492,37 @@ private slots:
         QCOMPARE(run(5), Kinds());
     }
 
+    void aFollowerThatAnswersHeartbeatsHasNoHangingDisk()
+    {
+        run(9);
+        m_servers[3].missesEntries = true;
+        m_servers[1].committed = m_servers[2].committed = 11;
+        run(70);
+        QVERIFY(!m_everSeen.contains(DiskHangs));
+        QCOMPARE(causes(), (std::vector{std::pair(NoProgress, quint64(3))}));
+        m_servers[2].failure = ErrorKind::Network;
+        lose(1, 2);
+        lose(3, 2);
+        QVERIFY(run(5).contains(WritesFail));
+        QCOMPARE(predictWrites(m_state.graph()), Prediction::No);
+    }
+
+    void writesThatWaitInVainFailUntilOneIsCommitted()
+    {
+        run(9);
+        m_servers[1].pending = 1;
+        QCOMPARE(run(2), Kinds());
+        QCOMPARE(run(2), Kinds{WritesFail});
+        m_servers[1].pending = 0;
+        QCOMPARE(run(70), Kinds{WritesFail});
+        m_servers[1].pending = 1;
+        for (int second = 0; second < 9; ++second) {
+            for (auto &[id, server] : m_servers)
+                server.applied = ++server.committed;
+            QCOMPARE(run(1), Kinds());
+        }
+    }
+
     void aLeadersDenialBeatsAFollowerThatHangs()
     {
         run(9);
@@ -506,6 +556,8 @@ private slots:
         QCOMPARE(run(5), Kinds{DiskHangs});
         QCOMPARE(ifStopped(), "?yy");
         QCOMPARE(predictWrites(m_state.graph(), {Scenario::Kind::Remove, 2}), Prediction::Unknown);
+        m_servers[3].hasMetrics = false; // a hidden page reads them less often
+        QCOMPARE(run(11), Kinds{DiskHangs});
     }
 
     void theOddClockIsNamed_data()
@@ -515,7 +567,8 @@ private slots:
         QTest::newRow("within the limit") << QList<double>{0, 0.9, -0.9} << QList{0, 0, 0};
         QTest::newRow("this computer is wrong") << QList<double>{500, 500, 500} << QList{0, 0, 0};
         QTest::newRow("one behind") << QList<double>{0, 0, -90} << QList{0, 0, -90};
-        QTest::newRow("one ahead, like this computer") << QList<double>{-3, 0, -3} << QList{0, 3, 0};
+        QTest::newRow("one behind, and this computer is wrong")
+            << QList<double>{500, 500, 410} << QList{0, 0, -90};
         QTest::newRow("all differ") << QList<double>{0, 40, -90} << QList{0, 40, -90};
     }
 
@@ -531,6 +584,13 @@ private slots:
                 drifts[qsizetype(one.memberId) - 1] = qRound(one.figure);
         }
         QTEST(drifts, "drifts");
+    }
+
+    void aClockThatAgreesWithThisComputerIsNotBlamed()
+    {
+        m_servers[1].clock = m_servers[3].clock = -90;
+        run(9);
+        QCOMPARE(causes(), (std::vector{std::pair(ClockDrift, quint64(0))}));
     }
 
     void aLearnerThatIsCutOffIsNamed_data() { aFirstLookFindsALinkThatWasLost_data(); }

@@ -68,6 +68,46 @@ private slots:
             QCOMPARE(Health::of(m_state).hasFailed(Health::Kind::Revisions, id), id == 2);
     }
 
+    void aMemberIsOddOnlyAgainstAMajority_data()
+    {
+        QTest::addColumn<QList<int>>("revisions"); // 0 = the member is down
+        QTest::addColumn<QList<quint32>>("hashes");
+        QTest::addColumn<QList<quint64>>("named"); // 0 = the cluster
+        using Hashes = QList<quint32>;
+        using Ids = QList<quint64>;
+        QTest::newRow("all differ") << QList{6, 11, 16} << Hashes() << Ids{0};
+        QTest::newRow("one is ahead") << QList{6, 6, 16} << Hashes() << Ids{3};
+        QTest::newRow("two differ, one is down") << QList{6, 11, 0} << Hashes() << Ids{0};
+        QTest::newRow("one hash") << QList{6, 6, 6} << Hashes{1, 2, 1} << Ids{2};
+        QTest::newRow("one hash, another revision") << QList{6, 6, 16} << Hashes{1, 2, 1} << Ids{0, 0};
+        QTest::newRow("two of five agree") << QList{6, 6, 6, 0, 0} << Hashes{1, 2, 1} << Ids{0};
+        QTest::newRow("three of five agree") << QList{6, 6, 6, 9, 9} << Hashes() << Ids{4, 5};
+    }
+
+    void aMemberIsOddOnlyAgainstAMajority()
+    {
+        QFETCH(const QList<int>, revisions);
+        QFETCH(const QList<quint32>, hashes);
+        m_state.members.resize(size_t(revisions.size()));
+        for (int round = 0; round < 3; ++round) {
+            for (qsizetype i = 0; i < revisions.size(); ++i) {
+                MemberState &one = m_state.members[size_t(i)];
+                one.member.id = quint64(i) + 1;
+                one.reach = revisions[i] != 0 ? MemberState::Reach::Answers : MemberState::Reach::Down;
+                read(size_t(i), 20, revisions[i]);
+                if (i < hashes.size())
+                    m_state.hashes.hashes[one.member.id].hash = hashes[i];
+            }
+            compareMembers(m_state);
+        }
+        QList<quint64> named;
+        for (const ClusterFinding &one : Health::of(m_state).findings) {
+            if (one.kind == ClusterFinding::Kind::Diverged || one.kind == ClusterFinding::Kind::HashesDiffer)
+                named += one.memberId;
+        }
+        QTEST(named, "named");
+    }
+
     void aDiskFailsAfterAMinuteAndRecovers()
     {
         DiskTrend disk;

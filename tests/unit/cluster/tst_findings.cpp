@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/causes.h"
 #include "core/cluster/findings.h"
 #include "core/cluster/metricseries.h"
 #include "tests/support/seeds.h"
@@ -54,10 +55,47 @@ private slots:
             now[Figure::Quota] = 1'000 * mebibyte;
             now[Figure::DatabaseSize] = 300 * mebibyte;
             now[figure] = limit * 0.99;
-            QCOMPARE(kinds(), Kinds());
+            QCOMPARE(kinds(), kind == NearQuota ? Kinds{HighQuotaUse} : Kinds());
             now[figure] = limit * 1.01;
             QCOMPARE(kinds(), Kinds{kind});
         }
+    }
+
+    void theFullestMemberGetsANoteFromFourFifthsOfItsQuota()
+    {
+        for (const double size : {790, 800}) {
+            for (MemberState &one : m_state.members) {
+                one.now[Figure::Quota] = 1'000;
+                one.now[Figure::DatabaseSize] = size;
+            }
+            QCOMPARE(kinds(), size < 800 ? Kinds() : Kinds{HighQuotaUse});
+        }
+    }
+
+    void anAdvertisedWildcardIsANote()
+    {
+        for (const QString &url : {u"https://0.0.0.0:2379"_s, u"https://[::]:2379"_s}) {
+            last().member.clientUrls = QStringList{url};
+            const auto found = findingsOf(m_state, QDateTime::currentDateTime());
+            const auto note = std::ranges::find(found, WildcardAddress, &ClusterFinding::kind);
+            QVERIFY(note != found.end());
+            QCOMPARE(note->words, url);
+        }
+    }
+
+    void certificatesThatExpireTogetherAreOneCause()
+    {
+        const QDateTime now = QDateTime::currentDateTime();
+        for (MemberState &one : m_state.members)
+            one.peerCertificate = CertificateDate{.end = now.addDays(20)};
+        const auto problems = [&] {
+            return std::ranges::count_if(groupByCause(findingsOf(m_state, now)), [](const Cause &one) {
+                return one.finding.kind == PeerCertificateEnds;
+            });
+        };
+        QCOMPARE(problems(), 1);
+        last().peerCertificate->end = now.addDays(-1);
+        QCOMPARE(problems(), 2);
     }
 
     void theWorstComesFirst()

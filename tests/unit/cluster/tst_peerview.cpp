@@ -174,34 +174,43 @@ private slots:
         QVERIFY(isLost(3));
     }
 
-    void aPeerUrlIsAskedOncePerOutage()
+    void aPeerUrlIsAskedAgainOnlyForAReason()
     {
         using enum MemberState::Reach;
         int handshakes = 0;
+        QDateTime end = QDateTime::currentDateTimeUtc().addDays(-1);
         PeerCertificateChecks checks(
-            [&handshakes](const QUrl &) {
+            [&](const QUrl &) {
                 ++handshakes;
-                return answered<CertificateDate>(CertificateDate());
+                return answered<CertificateDate>(CertificateDate{.end = end});
             },
             m_state);
-        const auto countAfter = [&](MemberState::Reach reach, const QString &peerUrl) {
+        const auto countAfter = [&](MemberState::Reach reach, const QString &peerUrl = u"https://m3:2380"_s) {
             member(3).reach = reach;
+            member(3).error =
+                reach == Answers ? std::nullopt : std::optional(Error{.kind = ErrorKind::Network});
             member(3).member.peerUrls = QStringList{peerUrl};
-            checks.checkNewOutages();
-            checks.checkNewOutages();
+            checks.checkDueMembers();
+            checks.checkDueMembers();
             return handshakes;
         };
-        QCOMPARE(countAfter(Answers, u"https://m3:2380"_s), 0);
-        QCOMPARE(countAfter(Unknown, u"https://m3:2380"_s), 0);
+        member(3).member.name.clear();
+        QCOMPARE(countAfter(NeverStarted), 0);
+        member(3).member.name = u"m3"_s;
         // The last one would lead to this computer, and no member is known to run here.
         for (const QString &url :
              {u"http://m3:2380"_s, u"https://0.0.0.0:2380"_s, u"https://localhost:2380"_s})
-            QCOMPARE(countAfter(Down, url), 0);
-        QCOMPARE(countAfter(Down, u"https://m3:2380"_s), 1);
-        QTRY_VERIFY(member(3).expiredPeerCertificate.has_value());
-        QCOMPARE(countAfter(Answers, u"https://m3:2380"_s), 1);
-        QVERIFY(!member(3).expiredPeerCertificate);
-        QCOMPARE(countAfter(Down, u"https://m3:2380"_s), 2);
+            QCOMPARE(countAfter(Answers, url), 0);
+        QCOMPARE(countAfter(Answers), 1);
+        QTRY_COMPARE(blamedFor(PeerCertificateEnds), Ids{3});
+        end = end.addDays(400);
+        checks.markExpiringDue();
+        QCOMPARE(countAfter(Answers), 2);
+        QTRY_COMPARE(blamedFor(PeerCertificateEnds), Ids());
+        checks.markExpiringDue();
+        QCOMPARE(countAfter(Answers), 2);
+        QCOMPARE(countAfter(Unknown), 3);
+        QCOMPARE(countAfter(Lost), 3);
     }
 
     void threeOutagesAreACrashLoop()

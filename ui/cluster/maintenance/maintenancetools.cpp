@@ -3,13 +3,16 @@
 
 #include "core/base/chained.h"
 #include "core/base/foreachcall.h"
+#include "core/cluster/divergence.h"
 #include "core/commands/restorecommands.h"
+#include "core/net/unixendpoint.h"
 #include "core/session/session.h"
 #include "ui/cluster/maintenance/alarmspage.h"
 #include "ui/cluster/maintenance/downgradepage.h"
 #include "ui/cluster/maintenance/plantext.h"
 #include "ui/cluster/maintenance/runpage.h"
 #include "ui/cluster/maintenance/snapshotpage.h"
+#include "ui/text/cluster/divergencetext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/keytext.h"
@@ -17,6 +20,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/chosenshell.h"
+#include "ui/workspace/question.h"
 #include "ui/workspace/savepath.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/workspace.h"
@@ -193,22 +197,61 @@ void MaintenanceTools::run(const PlanSheet &sheet)
     emit pageRequested(m_run);
 }
 
+/// Asks for the member too if it matters, because their data differs.
 void MaintenanceTools::askForSnapshot()
 {
-    askForFile(m_openTabs, &m_sheets, tr("Save a Snapshot of %1").arg(m_target.name()),
-               QDateTime::currentDateTime().toString(u"'snapshot-'yyyy-MM-dd-HHmm'.db'"),
-               std::bind_front(&MaintenanceTools::saveSnapshot, this));
+    if (Divergence::of(m_state).members.empty())
+        return askForSnapshotFile(0);
+    Question question{.name = "snapshotSource", .title = tr("Save a snapshot of which member?")};
+    QStringList lines{tr("The members' data differs, so save one of each."), DivergenceText::figures(m_state),
+                      QString()};
+    for (const MemberState &one : m_state.members) {
+        const QString name = MemberText::name(m_state, one.member.id);
+        if (!one.hasDirectEndpoint() || one.member.isLearner) {
+            lines += tr("%1 cannot be asked from here. Stop it, and copy its data directory.").arg(name);
+            continue;
+        }
+        lines += one.hasSnapshot() ? tr("%1 is saved.").arg(name)
+                                   : tr("%1 is asked at %2, with this tab's credentials, if any.")
+                                         .arg(name, endpointText(one.directEndpoint()));
+        question.answers += Answer{.label = QString(name).replace(u'&', QStringLiteral("&&")),
+                                   .name = "snapshotOfMember",
+                                   .chosen = [this, id = one.member.id] { askForSnapshotFile(id); },
+                                   .role = ButtonRole::Ordinary};
+    }
+    question.text = lines.join(u'\n');
+    ask(m_sheets, question);
 }
 
-void MaintenanceTools::saveSnapshot(const QString &path)
+/// `memberId` is 0 for the member in use.
+void MaintenanceTools::askForSnapshotFile(quint64 memberId)
+{
+    const QString time = QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HHmm");
+    askForFile(m_openTabs, &m_sheets,
+               tr("Save a Snapshot of %1")
+                   .arg(memberId != 0 ? MemberText::name(m_state, memberId) : m_target.name()),
+               memberId != 0 ? QStringLiteral("snapshot-%1-%2.db").arg(time).arg(memberId, 0, 16)
+                             : QStringLiteral("snapshot-%1.db").arg(time),
+               std::bind_front(&MaintenanceTools::saveSnapshot, this, memberId));
+}
+
+void MaintenanceTools::saveSnapshot(quint64 memberId, const QString &path)
 {
     Link &link = *m_session.firstLink();
+    const MemberState *const member = m_state.find(memberId);
+    if (memberId != 0 && (!member || !member->hasDirectEndpoint()))
+        return m_sheets.message().showMessage(
+            Severity::Critical, tr("%1 is unreachable.").arg(MemberText::name(m_state, memberId)));
+    if (member)
+        m_monitor.trust(member->directEndpoint()); // the user has confirmed this address
     QString source = link.isLeaderless()
                          ? tr("Source: %1. That member has no leader, so it may lack the latest writes.")
                          : tr("Source: %1.");
     if (std::ranges::count(m_state.alarms, QByteArray("CORRUPT"), &Alarm::kind) > 0)
         source += u'\n' + tr("A CORRUPT alarm is active, so its data may be wrong even if the checksum "
-                             "matches. Take the snapshot from a member without the alarm.");
+                             "matches. Compare the hashes, and save a snapshot of each member that differs.");
+    if (member)
+        source += u'\n' + tr("The members' data differs. Save a snapshot of each before you restore one.");
     if (!m_state.alarms.empty())
         source += u'\n' + tr("The alarms are in the snapshot too. Disarm them after a restore.");
     RestoreTask task{.version = link.pulse().status().value_or(MemberStatus()).version,
@@ -222,12 +265,15 @@ void MaintenanceTools::saveSnapshot(const QString &path)
     }
     m_snapshot = new SnapshotPage(
         m_openTabs,
-        *m_session.jobs().addOwned(std::make_unique<SnapshotSave>(maintenance().snapshot(), path)),
-        source.arg(m_target.fullText()), task, m_actions);
+        *m_session.jobs().addOwned(std::make_unique<SnapshotSave>(
+            member ? m_monitor.openSnapshot(*member) : maintenance().snapshot(), path)),
+        source.arg(member ? MemberText::name(m_state, memberId) : m_target.fullText()), task, m_actions);
     if (Link *const v2 = m_session.linkOf(Api::V2))
         m_snapshot->tellOfV2(v2->keys());
     connect(m_snapshot, &SnapshotPage::openRequested, this, &MaintenanceTools::snapshotRequested);
-    connect(&m_snapshot->save(), &SnapshotSave::finished, this, [this] {
+    connect(&m_snapshot->save(), &SnapshotSave::finished, this, [this, memberId] {
+        if (m_snapshot->save().state() == Job::State::Finished)
+            m_monitor.markSnapshotSaved(memberId);
         m_lastEnded = m_snapshot;
         m_isUnseen = !m_snapshot->isVisible();
         emit messageRequested(m_snapshot->headline());

@@ -58,7 +58,8 @@ private:
     void askToRun(PlanSheet::Purpose purpose, quint64 member = 0);
     void run(const PlanSheet &sheet);
     void askForSnapshot();
-    void saveSnapshot(const QString &path);
+    void askForSnapshotFile(quint64 memberId);
+    void saveSnapshot(quint64 memberId, const QString &path);
     void showAlarms();
     void askToRaise();
     void askToDisarm();

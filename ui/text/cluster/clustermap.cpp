@@ -52,12 +52,15 @@ ClusterMap::Node mapNodeOf(const ClusterState &state, const ClusterGraph &graph,
     ClusterMap::Node node{.id = id, .name = MemberText::name(state, id)};
     if (graph.stateOf(id) == ClusterGraph::State::Down) {
         node.state = Down;
-        if (one.hangs()) {
+        if (one.hang == MemberState::Hang::Unexplained) {
+            node.caption = ClusterMap::tr("Stalled");
+            node.toolTip = ClusterMap::tr("%1 stores no new entries.");
+        } else if (one.hangs()) {
             node.caption = ClusterMap::tr("Disk hangs");
             node.toolTip = ClusterMap::tr("The disk of %1 seems to hang.");
         } else if (one.reach == MemberState::Reach::NeverStarted) {
-            node.caption = ClusterMap::tr("Not started");
-            node.toolTip = ClusterMap::tr("%1 was never started.");
+            node.caption = ClusterMap::tr("Not joined");
+            node.toolTip = ClusterMap::tr("%1 was added but has not joined.");
         } else {
             node.caption = ClusterMap::tr("Unreachable");
             node.toolTip = ClusterMap::tr("%1 is unreachable.");

@@ -80,6 +80,13 @@ QStringList DiffText::notComparedSentences(const DifferingKeys &result)
 
 QStringList DiffText::conclusions(const DifferingKeys &result)
 {
+    // Each key can have a majority while no two members agree, as when they have 5, 10 and 15 keys.
+    const auto agrees = [](const ComparedMember &member) { return member.oddKeys == 0 && !member.error; };
+    const bool hasMajority = 2 * std::ranges::count_if(result.members, agrees) > std::ssize(result.members) &&
+                             std::ranges::count(result.keys, -1, &DifferingKey::majorityVariant) == 0;
+    if (result.count > 0 && !hasMajority)
+        return {tr("No majority of the members is known to have the same keys. Save a snapshot of each "
+                   "before you repair anything.")};
     QStringList sentences;
     for (const ComparedMember &member : result.members) {
         if (member.oddKeys > 0)

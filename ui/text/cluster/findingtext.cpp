@@ -39,7 +39,9 @@ FindingText FindingText::of(const Cause &cause, const ClusterState &state, bool 
     for (const ClusterFinding &effect : cause.effects) {
         const FindingText part = of(effect, state, false);
         if (effect.kind == MemberDown || effect.kind == NeverStarted || effect.kind == QuorumAtRisk ||
-            effect.kind == EndpointStrays || (effect.kind == LinkDown && cause.finding.kind == LinkDown) ||
+            effect.kind == WritesFail ||
+            (effect.kind == EndpointStrays && cause.finding.kind != MembersDropped) ||
+            (effect.kind == LinkDown && cause.finding.kind == LinkDown) ||
             (effect.is(FindingTraits::OutOfReach) && state.members.size() > 1))
             text.headline += u' ' + part.headline;
         else if (effect.kind == cause.finding.kind && (effect.memberId != 0 || !effect.endpoint.isEmpty()))
@@ -72,11 +74,6 @@ FindingText FindingText::withoutWindow(const ClusterFinding &finding, const Clus
                "members. If they are lost, open a survivor's data directory in Etcdscope, and save it as a "
                "snapshot with its whole WAL. The file member/snap/db alone can lack the latest writes.");
         break;
-    case HashesDiffer:
-        text.advice =
-            tr("Their hashes differ at revision %1. Replace the member that differs from the others.")
-                .arg(formatNumber(state.hashes.at.value));
-        break;
     case EndpointLost:
         text.headline = tr("All endpoints of this connection are unreachable.");
         text.advice = tr("%1 is reachable at %2.")
@@ -98,9 +95,6 @@ FindingText FindingText::withoutWindow(const ClusterFinding &finding, const Clus
         break;
     case Split:
         text.advice = QString(text.advice + u' ' + text.details + u' ' + text.fix).trimmed();
-        break;
-    case NeverStarted:
-        text.advice = tr("Start it, or remove it.");
         break;
     default:
         break;

@@ -92,6 +92,7 @@ private:
                                                bool mayLackLogin);
     [[nodiscard]] static FindingText ofHandshake(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofSplit(const ClusterFinding &finding, const ClusterState &state);
+    [[nodiscard]] static FindingText ofDivergence(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofCorruption(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofSpace(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofQuotas(const ClusterState &state);

@@ -2,12 +2,15 @@
 //
 // The texts of failed health checks that depend on their cause.
 #include "core/cluster/checkup.h"
+#include "core/cluster/divergence.h"
 #include "core/net/unixendpoint.h"
+#include "ui/text/cluster/divergencetext.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/cluster/quorumtext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
+#include "ui/text/keytext.h"
 
 #include <QLocale>
 #include <QStringList>
@@ -30,7 +33,7 @@ FindingText FindingText::ofSplit(const ClusterFinding &finding, const ClusterSta
                 tr("It has probably lost its data directory, and clients of %1 see no keys. Stop it. Then "
                    "mount its data again, or replace the member.")
                     .arg(address),
-                Step::ReplaceMember};
+                predictWrites(state.graph()) == Prediction::No ? Step::RecoverQuorum : Step::ReplaceMember};
     FindingText text{tr("%1 belongs to a different cluster.")
                          .arg(isMember ? MemberText::name(state, finding.memberId) : address),
                      tr("Clients of %1 see other data.").arg(address)};
@@ -38,7 +41,8 @@ FindingText FindingText::ofSplit(const ClusterFinding &finding, const ClusterSta
                                            : tr("%1 reports the cluster ID %2.").arg(address, finding.words);
     text.fix = isMember
                    ? tr("Save a snapshot of both sides, because each may have writes that the other lacks. "
-                        "Then stop the member that has split off. While the others have a quorum, remove it "
+                        "Then stop the member that has split off, and remove --force-new-cluster from its "
+                        "settings. While the others have a quorum, remove it "
                         "there, and add it again with an empty data directory.")
                    : tr("If these clusters are meant to be separate, give each its own connection. Otherwise "
                         "save a snapshot of each, keep one, and add the other servers to it as new members.");
@@ -107,7 +111,7 @@ QString FindingText::repairOfMissing(const ClusterState &state)
 {
     std::vector<quint64> ids;
     for (const MemberState *one : state.missingVoters()) {
-        if (!one->hangs() && !one->expiredPeerCertificate && !state.strayOf(one->member.id))
+        if (!one->hangs() && state.expiredPeers().empty() && !state.strayOf(one->member.id))
             return tr("Start the missing members.");
         ids.push_back(one->member.id);
     }
@@ -119,9 +123,10 @@ QString FindingText::absenceWord(const ClusterState &state)
     const auto unreachable = std::ranges::count_if(state.members, &MemberState::isUnreachable);
     if (unreachable > 0)
         return tr("%1 unreachable", "a number of members").arg(unreachable);
-    if (std::ranges::any_of(state.members, &MemberState::hangs))
-        return tr("Disk hangs");
-    return state.missingVoters().empty() ? tr("Partitioned") : tr("Not started");
+    if (const auto hung = std::ranges::find_if(state.members, &MemberState::hangs);
+        hung != state.members.end())
+        return MemberText::hangWord(*hung);
+    return state.missingVoters().empty() ? tr("Partitioned") : tr("Not joined");
 }
 
 FindingText FindingText::ofNotListed(const ClusterState &state)
@@ -138,18 +143,24 @@ FindingText FindingText::ofNotListed(const ClusterState &state)
             Step::SignIn};
 }
 
-/// The text for an unreachable member. It advises removing the member only if its peers have lost it too.
+/// The text for an unreachable member. It advises removing the member only if its peers have lost it too, and
+/// have a quorum.
 FindingText FindingText::ofDown(const MemberState &one, const ClusterState &state)
 {
     const ClusterGraph graph = state.graph();
     const QString name = MemberText::name(state, one.member.id);
-    if (const std::optional<CertificateDate> &expired = one.expiredPeerCertificate)
-        return {
-            tr("The peer certificate of %1 has expired.").arg(name),
-            tr("It was valid until %1. The member runs, but its peers refuse it, so it serves no clients. "
-               "Renew the certificate and restart the member. Keep its data.")
-                .arg(formatExactTime(expired->end)),
-            Step::ShowMember};
+    if (const std::vector<quint64> expired = state.expiredPeers();
+        !expired.empty() && !graph.isConnected(one.member.id)) {
+        const QString advice = tr("Renew the peer certificate of %1, then start the member. Keep its data.")
+                                   .arg(QuorumText::names(state, expired));
+        if (!one.hasExpiredPeerCertificate())
+            return {tr("%1 is unreachable.").arg(name), advice, Step::ShowMember};
+        return {tr("The peer certificate of %1 has expired.").arg(name),
+                tr("It was valid until %1, so its peers refuse it.")
+                        .arg(formatExactTime(one.peerCertificate->end)) +
+                    u' ' + advice,
+                Step::ShowMember};
+    }
     if (graph.isConnected(one.member.id)) {
         const bool isSilent = one.error && one.error->kind == ErrorKind::Timeout;
         return {tr("%1 is unreachable from here.").arg(name),
@@ -160,26 +171,26 @@ FindingText FindingText::ofDown(const MemberState &one, const ClusterState &stat
                 Step::ShowMember};
     }
     const std::vector<quint64> witnesses = graph.witnessesOfLoss(one.member.id);
-    if (graph.stateOf(one.member.id) != ClusterGraph::State::Down && !witnesses.empty())
-        return {tr("%1 is unreachable.").arg(name),
-                tr("It has no connection to %1 either. It is down, or the network between them is. Check its "
-                   "process and "
-                   "its log. If it is permanently lost, remove it before you add another.")
-                    .arg(QuorumText::names(state, witnesses)),
-                Step::ShowMember};
-    return {tr("%1 is unreachable.").arg(name),
-            !witnesses.empty() && state.leaderId != 0
-                ? tr("Its peers have lost it too. Check its process and its log. If it is permanently lost, "
-                     "remove it before you add another.")
-                : tr("Check its process, its log, and the network between you."),
-            Step::ShowMember};
+    QString advice = witnesses.empty() ? tr("Check its process, its log, and the network between you.")
+                     : graph.stateOf(one.member.id) == ClusterGraph::State::Down
+                         ? tr("Its peers have lost it too. Check its process and its log.")
+                         : tr("It has no connection to %1 either. It is down, or the network between them "
+                              "is. Check its process and its log.")
+                               .arg(QuorumText::names(state, witnesses));
+    if (!witnesses.empty() && predictWrites(graph) == Prediction::Yes &&
+        Divergence::of(state).members.empty())
+        advice += u' ' + tr("If it is permanently lost, remove it before you add another.");
+    return {tr("%1 is unreachable.").arg(name), advice, Step::ShowMember};
 }
 
 FindingText FindingText::ofHang(const MemberState &one, const ClusterState &state)
 {
-    const QString name = MemberText::name(state, one.member.id);
-    return {tr("The disk of %1 seems to hang.").arg(name),
-            one.hang == MemberState::Hang::Log
+    return {MemberText::hangSentence(state, one),
+            one.hang == MemberState::Hang::Unexplained
+                ? tr("It answers, but does not help to commit writes. Check whether its link to the leader "
+                     "drops large packets (MTU), whether it is receiving a snapshot, and its disk. Do not "
+                     "stop or remove another member meanwhile.")
+            : one.hang == MemberState::Hang::Log
                 ? tr("It writes nothing more to its WAL, so it does not vote, and its status is outdated. "
                      "Check the volume of its WAL. Do not stop or remove another member meanwhile.")
                 : tr("It still votes, but applies no changes and answers no requests. Check the volume of "
@@ -203,6 +214,11 @@ FindingText FindingText::ofCutOff(const MemberState &one, const ClusterState &st
 FindingText FindingText::ofClockDrift(const ClusterFinding &finding, const ClusterState &state)
 {
     const QString amount = formatDuration(std::chrono::seconds(std::llround(std::abs(finding.figure))));
+    if (finding.memberId == 0)
+        return {
+            tr("The members' clocks differ by about %1.").arg(amount),
+            tr("%1 agrees with this computer, and the others do not. Check the time source of every member.")
+                .arg(shortName(finding.words.toUtf8()))};
     return {(finding.figure > 0 ? tr("The clock of %1 is about %2 ahead of the other members.")
                                 : tr("The clock of %1 is about %2 behind the other members."))
                 .arg(MemberText::name(state, finding.memberId), amount),
@@ -254,6 +270,28 @@ FindingText FindingText::ofHandshake(const ClusterFinding &finding, const Cluste
             step};
 }
 
+FindingText FindingText::ofDivergence(const ClusterFinding &finding, const ClusterState &state)
+{
+    QString evidence = DivergenceText::figures(state);
+    if (finding.kind == ClusterFinding::Kind::HashesDiffer)
+        evidence.prepend(tr("Their hashes differ at revision %1.").arg(formatNumber(state.hashes.at.value)) +
+                         u' ');
+    if (finding.memberId == 0)
+        return {state.voterCount() <= 3 ? tr("No two members are known to have the same data.")
+                                        : tr("No majority of the members has the same data."),
+                evidence + u' ' +
+                    tr("Save a snapshot of each member first, and replace none. Then find the differing "
+                       "keys, and restore the cluster from the best snapshot."),
+                Step::FindDifferingKeys};
+    return {
+        tr("%1 has different data than the other members.").arg(MemberText::name(state, finding.memberId)),
+        evidence + u' ' +
+            tr("Save a snapshot of it first, and find the differing keys. If the majority is right, replace "
+               "this member. Otherwise restore the cluster from that snapshot, after you have saved one of "
+               "another member too."),
+        Step::FindDifferingKeys};
+}
+
 FindingText FindingText::ofCorruption(const ClusterFinding &finding, const ClusterState &state)
 {
     const MemberState *const one = state.find(finding.memberId); // null if the member was removed
@@ -264,14 +302,16 @@ FindingText FindingText::ofCorruption(const ClusterFinding &finding, const Clust
                 Step::FindDifferingKeys};
     if (finding.memberId == 0)
         return {tr("A CORRUPT alarm is active."),
-                tr("The cluster refuses writes. A user with the root role can see which member must be "
-                   "replaced."),
+                tr("The cluster refuses writes. A user with the root role can compare the members' data."),
                 Step::SignIn};
     const QString name = MemberText::name(state, finding.memberId);
     if (one)
         return {tr("%1 has raised a CORRUPT alarm.").arg(name),
-                tr("The cluster refuses writes. Remove this member, add it again with an empty data "
-                   "directory, and disarm the alarm."),
+                canCompare ? tr("The cluster refuses writes. The alarm does not prove which member is wrong. "
+                                "Compare the hashes, and save a snapshot of a member before you replace it. "
+                                "Then disarm the alarm.")
+                           : tr("The cluster refuses writes. Save a snapshot, then check its keys or restore "
+                                "a backup, and disarm the alarm."),
                 canCompare ? Step::FindDifferingKeys : Step::ShowMember};
     return {(state.isListed ? tr("The CORRUPT alarm of the removed member %1 is still raised.")
                             : tr("%1 has raised a CORRUPT alarm."))

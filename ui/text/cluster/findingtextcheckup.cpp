@@ -71,11 +71,13 @@ FindingText FindingText::ofCertificate(const ClusterFinding &finding, const Clus
 {
     using enum CertificateDate::Role;
     const CertificateDate &certificate = finding.certificate;
-    const QString whose = certificate.role == Root           ? tr("A root CA certificate")
-                          : certificate.role == Intermediate ? tr("An intermediate CA certificate")
-                          : finding.memberId == 0
-                              ? tr("Your client certificate")
-                              : tr("The certificate of %1").arg(MemberText::name(state, finding.memberId));
+    const bool isOfPeer = finding.kind == ClusterFinding::Kind::PeerCertificateEnds;
+    const QString whose =
+        isOfPeer ? tr("The peer certificate of %1").arg(MemberText::name(state, finding.memberId))
+        : certificate.role == Root         ? tr("A root CA certificate")
+        : certificate.role == Intermediate ? tr("An intermediate CA certificate")
+        : finding.memberId == 0            ? tr("Your client certificate")
+                                : tr("The certificate of %1").arg(MemberText::name(state, finding.memberId));
     const QString facts = tr("Subject: “%1”. Valid until %2.")
                               .arg(shortName(certificate.subject.toUtf8()), formatExactTime(certificate.end));
     if (isOfExpiredClient(finding))
@@ -89,7 +91,9 @@ FindingText FindingText::ofCertificate(const ClusterFinding &finding, const Clus
                                   .arg(whose, formatDuration(std::chrono::seconds(qint64(finding.figure))))
                             : tr("%1 has expired.").arg(whose),
             .advice = facts + u' ' +
-                      (certificate.role == Holder
+                      (isOfPeer ? tr("Open links keep working, but from then on a member that restarts "
+                                     "cannot rejoin. Renew the files before you restart any member.")
+                       : certificate.role == Holder
                            ? tr("New connections fail from then on. Renew it.")
                            : tr("From then on, the certificates that it has signed are refused. Renew it "
                                 "wherever it is installed."))};

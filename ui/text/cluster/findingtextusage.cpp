@@ -56,9 +56,9 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
     const QString name = MemberText::name(state, finding.memberId);
     FindingText text{{},
                      {},
-                     finding.kind == Unused      ? Step::Defragment
-                     : finding.kind == NearQuota ? Step::ShowUsage
-                                                 : Step::Recover};
+                     finding.kind == Unused    ? Step::Defragment
+                     : finding.kind == NoSpace ? Step::Recover
+                                               : Step::ShowUsage};
     // A NOSPACE alarm blocks the whole cluster, so its advice depends on the fullest member.
     double inUse = qQNaN();
     double quota = qQNaN();
@@ -81,7 +81,7 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
         if (const double share = (inUse + finding.figure) / quota; share > alertLimits::highQuotaShare)
             text.advice += u' ' + tr("The file fills %1 of the quota, which also counts unused space.")
                                       .arg(MemberText::figure(Figure::FailedShare, share));
-    } else if (finding.kind == NearQuota) {
+    } else if (finding.kind != NoSpace) {
         text.headline = tr("The database of %1 fills %2 of its quota.")
                             .arg(name, MemberText::figure(Figure::FailedShare, finding.figure));
         text.advice =

@@ -111,27 +111,18 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
              Step::RecoverQuorum});
     case NoLeader:
         return called(tr("No leader"), tr("writes are refused"), ofLeaderless(state));
+    case WritesFail:
+        return called(tr("Writes fail"), {},
+                      {tr("The cluster cannot commit writes."),
+                       tr("Too few members store new entries. Check their processes, their disks, and "
+                          "whether the links between them pass large packets.")});
     case Corrupt:
         return called(tr("Corrupt"), tr("writes are refused"), ofCorruption(finding, state));
     case NoSpace:
         return called(tr("Full"), tr("writes are refused"), ofSpace(finding, state));
     case HashesDiffer:
-        return called(
-            tr("Data differs"), {},
-            {finding.memberId == 0 ? tr("The members have different data.")
-                                   : tr("%1 has different data than the other members.").arg(name),
-             tr("Their hashes differ at revision %1. The page of each member shows its hash. Replace the "
-                "member that differs from the others.")
-                 .arg(formatNumber(state.hashes.at.value)),
-             Step::FindDifferingKeys});
     case Diverged:
-        return ofMember(
-            tr("Data differs"), tr("%1 has different data than the other members."),
-            tr("Its revision %1 at applied index %2 does not match theirs. Find the differing keys, then "
-               "replace the member that is wrong.")
-                .arg(formatNumber(one.status.value_or(MemberStatus()).position.value),
-                     formatNumber(one.appliedIndex())),
-            Step::FindDifferingKeys);
+        return called(tr("Data differs"), name, ofDivergence(finding, state));
     case QuorumAtRisk:
         return called(absenceWord(state), tr("the quorum is at risk"), ofQuorumAtRisk(state, running));
     case TwoVoters:
@@ -141,6 +132,16 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
                        Step::AddMember});
     case DiskHangs:
         return called(tr("Disk hangs"), name, ofHang(one, state));
+    case NoProgress:
+        return called(tr("Stalled"), name, ofHang(one, state));
+    case PeerCertificateEnds:
+        return called(tr("Peer certificate"), finding.figure > 0 ? tr("expires soon") : tr("has expired"),
+                      ofCertificate(finding, state));
+    case MembersDropped:
+        return ofMember(tr("Members dropped"), tr("%1 has restarted, and all other members were removed."),
+                        tr("Each start with --force-new-cluster does that. Make sure that this flag is gone "
+                           "from its settings before you add members again. Keep the others' data "
+                           "directories, which may have newer writes."));
     case CrashLoop:
         return ofMember(
             tr("Crash loop"),
@@ -202,9 +203,10 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
     case EndpointStrays:
         return called(tr("Dead endpoint"), name,
                       {tr("No member of this cluster answers at %1.").arg(endpointText(finding.endpoint)),
-                       tr("If its member was removed, also remove the endpoint from your connections and "
-                          "clients. After "
-                          "--force-new-cluster, do not start the former members with their old data.")});
+                       tr("If you removed its member, also remove the endpoint from your connections and "
+                          "clients. Otherwise check the remaining members for --force-new-cluster, which "
+                          "removes the others at every start. Remove that flag before you add a member, and "
+                          "keep the old data directories.")});
     case FillsUp:
         return called(tr("Almost full"), name,
                       {tr("The database of %1 will be full in about %2.").arg(name, timeLeft(finding.figure)),
@@ -213,6 +215,7 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
                            .arg(formatSize(qRound64(finding.rate))),
                        Step::ShowUsage});
     case NearQuota:
+    case HighQuotaUse:
         return called(tr("Almost full"), name, ofSpace(finding, state));
     case QuotasDiffer:
         return called(tr("Quotas differ"), {}, ofQuotas(state));
@@ -284,8 +287,10 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
         return ofMember(tr("Duplicate URL"), tr("%1 has the address of another member."),
                         tr("Both advertise %1. Give each an address of its own.").arg(words));
     case NeverStarted:
-        return ofMember(tr("Not started"), tr("%1 was added but never started."),
-                        tr("Start it with the command on its page, or remove it."));
+        return ofMember(tr("Not joined"), tr("%1 was added but has not joined."),
+                        tr("Check that it runs, and that its peers can reach it. Started without "
+                           "--initial-cluster-state=existing, it forms a cluster of its own. Save a snapshot "
+                           "of that before you empty its data directory."));
     case Downgrade:
         if (finding.words.isEmpty())
             return called(
@@ -388,6 +393,10 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
         return ofSecurity(
             tr("A peer URL has no TLS."),
             tr("etcd does not encrypt what members send to %1, and checks no certificate there.").arg(words));
+    case WildcardAddress:
+        return {tr("A member advertises %1.").arg(words),
+                tr("Clients and peers that use the member list cannot connect there. Advertise an address "
+                   "that they can reach, and use this one only to listen on.")};
     case SupportEnded:
     case RareFault:
     case UnknownRelease:

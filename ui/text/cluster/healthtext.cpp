@@ -2,6 +2,8 @@
 #include "ui/text/cluster/healthtext.h"
 
 #include "core/base/steadytime.h"
+#include "core/cluster/clockdrift.h"
+#include "core/cluster/divergence.h"
 #include "core/net/unixendpoint.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/membertext.h"
@@ -193,13 +195,17 @@ QString HealthText::whyNotChecked(Health::Kind kind, const MemberState &one, con
     if (state.strayOf(one.member.id))
         return tr("A different cluster answers at its address");
     if (one.hangs())
-        return tr("Its disk hangs");
+        return MemberText::hangWord(one);
     if (one.reach == MemberState::Reach::Busy)
         return tr("It is being defragmented");
     if (!one.isKnownToRun() && one.reach != MemberState::Reach::Asking)
         return state.graph().isConnected(one.member.id)
                    ? tr("Not reachable from here, but connected to its peers")
                    : tr("Not reachable from here");
+    if ((kind == Revisions && one.evidence.diverged.isConfirmed) ||
+        (kind == Hashes && hasMinorityHash(state, one.member.id)) ||
+        (kind == Clocks && clockDriftOf(state, one) != 0))
+        return tr("Differs from other members");
     if (kind == Hashes)
         return tr("Not compared");
     if (kind == Disk && one.disk.isLatestSlow)

@@ -2,6 +2,7 @@
 #include "ui/text/cluster/membertext.h"
 
 #include "core/base/steadytime.h"
+#include "core/cluster/divergence.h"
 #include "core/cluster/findings.h"
 #include "core/cluster/quorum.h"
 #include "core/commands/quoting.h"
@@ -125,6 +126,17 @@ QString MemberText::title(Figure figure)
     return {};
 }
 
+QString MemberText::hangWord(const MemberState &one)
+{
+    return one.hasHangingDisk() ? tr("Disk hangs") : tr("Stalled");
+}
+
+QString MemberText::hangSentence(const ClusterState &state, const MemberState &one)
+{
+    return (one.hasHangingDisk() ? tr("The disk of %1 seems to hang.") : tr("%1 stores no new entries."))
+        .arg(name(state, one.member.id));
+}
+
 QString MemberText::fullLearner(const ClusterState &state, quint64 id)
 {
     return tr("The learner %1 is too full, and a learner cannot be defragmented. Promote it or remove it "
@@ -172,13 +184,16 @@ ListCell MemberText::status(const ClusterState &state, const Health &health, con
     if (hasFinding && worst->kind == Kind::Split) {
         cell.text = worst->words.isEmpty() ? tr("Different cluster") : tr("Cluster ID mismatch");
     } else if (one.hangs()) {
-        cell.text = tr("Disk hangs");
+        cell.text = hangWord(one);
     } else if (one.isUnreachable() && !one.tlsError) {
         cell.text = tr("Unreachable");
         if (one.answeredAt != 0)
             cell.second = tr("for %1").arg(timeLeftText(steadyNow() - one.answeredAt + 1));
     } else if (one.answers() && state.isLeaderless()) {
         cell.text = tr("No leader");
+    } else if (Divergence::of(state).includes(one.member.id) &&
+               (!hasFinding || worst->kind != Kind::Corrupt)) {
+        cell.text = tr("Data differs");
     } else if (hasFinding) {
         cell.text = worst->kind == Kind::NoSpace ? QStringLiteral("NOSPACE")
                                                  : FindingText::of(*worst, state, false).word;
@@ -275,6 +290,13 @@ ListCell MemberText::ifItStops(const ClusterState &state, const ClusterGraph &gr
     const QString text = QuorumText::stopOutcome(prediction);
     if (prediction == Prediction::Unknown)
         return {.text = text, .toolTip = QuorumText::whyPredictionIsUnknown(state), .tone = Tone::Muted};
+    if (const std::vector<quint64> expired = state.expiredPeers();
+        prediction == Prediction::Yes && !expired.empty())
+        return {.text = one.hasExpiredPeerCertificate() ? tr("Cannot rejoin") : tr("May not rejoin"),
+                .toolTip =
+                    tr("The peer certificate of %1 has expired.").arg(QuorumText::names(state, expired)),
+                .tone = Tone::Warning,
+                .glyph = Glyph::Warning};
     if (prediction == Prediction::Yes)
         return {.text = text, .toolTip = tr("The cluster keeps its quorum without %1.").arg(name(state, id))};
     ListCell cell{.text = text, .toolTip = tr("If %1 stops, the cluster stops.").arg(name(state, id))};
@@ -359,6 +381,10 @@ Statistics MemberText::certificates(const ClusterState &state, const MemberState
     };
     add(one.certificates, {tr("Certificate expires"), tr("Intermediate CA expires"), tr("Root CA expires"),
                            tr("Unused CA expires")});
+    if (one.peerCertificate)
+        add({*one.peerCertificate}, {tr("Peer certificate expires")});
+    else if (one.member.peerUrls.value(0).startsWith(u"https:"))
+        rows.emplace_back(tr("Peer certificate expires"), tr("Not checked"));
     if (!one.certificates.empty())
         add(state.clientCertificates, {tr("Your certificate expires"), tr("Its CA expires")});
     return rows;

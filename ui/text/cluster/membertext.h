@@ -24,6 +24,10 @@ public:
     [[nodiscard]] static QString figure(Figure figure, double value);
     [[nodiscard]] static QString title(Figure figure);
 
+    /// For a member that hangs(). They name the disk only if it is shown to be the cause.
+    [[nodiscard]] static QString hangWord(const MemberState &one);
+    [[nodiscard]] static QString hangSentence(const ClusterState &state, const MemberState &one);
+
     /// Why NOSPACE cannot be ended beside this learner, and what helps.
     [[nodiscard]] static QString fullLearner(const ClusterState &state, quint64 id);
 

@@ -133,9 +133,8 @@ QString QuorumText::whyMemberChangeMayFail(const ClusterState &state, quint64 ex
     std::vector<quint64> missing;
     for (const MemberState *one : state.missingVoters()) {
         if (one->member.id != except && one->hangs())
-            return tr("The disk of %1 seems to hang, so it does not vote. etcd does not notice that, and may "
-                      "accept a change that stops the cluster.")
-                .arg(MemberText::name(state, one->member.id));
+            return MemberText::hangSentence(state, *one) + u' ' +
+                   tr("etcd does not notice that, and may accept a change that stops the cluster.");
         if (one->member.id != except)
             missing.push_back(one->member.id);
     }

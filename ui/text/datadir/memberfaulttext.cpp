@@ -92,6 +92,8 @@ public:
             setHeadline(u"member-removed"_s, tr("Removed"),
                         tr("%1 does not start because it was removed from its cluster."));
             m_text.steps += tr("To bring it back, move its data directory away, and add it as a new member.");
+            m_text.steps +=
+                tr("If nobody removed it, first make sure that no member starts with --force-new-cluster.");
             break;
         case V2Entries:
             setHeadline(u"wal-v2-entries"_s, tr("v2 entries"),
@@ -280,9 +282,8 @@ private:
         }
         setHeadline(u"corrupt"_s, tr("Corrupt"),
                     tr("%1 refuses writes because the CORRUPT alarm is active."));
-        m_text.steps +=
-            tr("The members' data differed. Find the member that is wrong, remove it and add it again, "
-               "and only then disarm the alarm.");
+        m_text.steps += tr("The members' data differed. Save a snapshot of each. Replace a member only if a "
+                           "majority agrees against it, and only then disarm the alarm.");
     }
 
     const MemberFault &m_fault;

@@ -71,12 +71,18 @@ void addGraphToJson(QJsonObject &report, const ClusterState &state)
         const QString &name = state.find(id)->member.name;
         return name.isEmpty() ? QString::number(id, 16) : name;
     };
+    // Scripts ask this before a restart, from which a member may not return while a peer certificate is
+    // expired.
+    const auto ifStopped = [&](quint64 id) {
+        const Prediction writes = predictWrites(graph, {Stop, id});
+        return writes == Prediction::Yes && !state.expiredPeers().empty() ? Prediction::Unknown : writes;
+    };
     QJsonArray members;
     for (const ClusterGraph::Node &node : graph.nodes())
         members += QJsonObject{{u"id"_s, QString::number(node.id, 16)},
                                {u"name"_s, nameOf(node.id)},
                                {u"state"_s, graphStateId(node.state)},
-                               {u"ifStopped"_s, predictionId(predictWrites(graph, {Stop, node.id}))},
+                               {u"ifStopped"_s, predictionId(ifStopped(node.id))},
                                {u"ifRemoved"_s, predictionId(predictWrites(graph, {Remove, node.id}))}};
     QJsonArray links;
     for (const ClusterGraph::Link &link : graph.links())
@@ -85,7 +91,8 @@ void addGraphToJson(QJsonObject &report, const ClusterState &state)
                              {u"state"_s, graphStateId(link.state)}};
     report[u"members"] = members;
     report[u"links"] = links;
-    report[u"writes"] = predictionId(state.alarms.empty() ? predictWrites(graph) : Prediction::No);
+    report[u"writes"] = predictionId(
+        state.alarms.empty() && !state.stalledWrites.isConfirmed ? predictWrites(graph) : Prediction::No);
 }
 
 } // namespace

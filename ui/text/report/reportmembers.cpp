@@ -45,7 +45,7 @@ public:
         case Busy:
             return tr("being defragmented");
         case NeverStarted:
-            return tr("never started");
+            return tr("has not joined");
         case Asking:
         case Lost:
         case Down:

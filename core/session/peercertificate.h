@@ -11,8 +11,8 @@ namespace etcdscope {
 class NetworkAccess;
 
 /// Begins a TLS handshake with the host and port of `url`, through the proxy or tunnel of `network`. It sends
-/// no client certificate and no request. Returns the server's certificate if that has expired, and fails
-/// otherwise. Who has issued the certificate is not checked.
-[[nodiscard]] Call<CertificateDate> findExpiredCertificate(NetworkAccess &network, const QUrl &url);
+/// no client certificate and no request. Returns the certificate of the server's chain that expires first.
+/// Who has issued it is not checked. Fails for a certificate of --peer-auto-tls, whose expiry etcd ignores.
+[[nodiscard]] Call<CertificateDate> readPeerCertificate(NetworkAccess &network, const QUrl &url);
 
 } // namespace etcdscope

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/session/expiredcertificate.h"
+#include "core/session/peercertificate.h"
 
 #include "core/base/chained.h"
 #include "core/base/onworker.h"
@@ -14,6 +14,8 @@
 #include <QSslKey>
 #include <QSslSocket>
 #include <QTimer>
+
+#include <algorithm>
 
 namespace etcdscope {
 
@@ -32,6 +34,20 @@ QSslConfiguration anonymousTlsConfiguration()
     return tls;
 }
 
+Result<CertificateDate> firstToExpire(QList<QSslCertificate> chain)
+{
+    const auto isAutomatic = [](const QSslCertificate &one) {
+        return one.issuerInfo(QSslCertificate::Organization) == QStringList{QStringLiteral("etcd")} &&
+               one.issuerInfo(QSslCertificate::CommonName).isEmpty();
+    };
+    if (chain.size() > 1 && chain.last().isSelfSigned()) // the peers use their own copy of the root
+        chain.removeLast();
+    if (chain.isEmpty() || chain.first().isNull() || isAutomatic(chain.first()))
+        return Error{.kind = ErrorKind::Network};
+    const QSslCertificate first = std::ranges::min(chain, {}, &QSslCertificate::expiryDate);
+    return CertificateDate{.subject = first.subjectDisplayName(), .end = first.expiryDate()};
+}
+
 Call<CertificateDate> startBareHandshake(QObject &parent, const QSslConfiguration &tls,
                                          const QNetworkProxy &proxy, const QUrl &url)
 {
@@ -47,23 +63,17 @@ Call<CertificateDate> startBareHandshake(QObject &parent, const QSslConfiguratio
         attempt->deleteLater();
         promise.finish(result);
     };
-    const auto fail = [finish] { finish(Error{.kind = ErrorKind::Network}); };
-    const auto finishIfExpired = [finish](const QSslError &error) {
-        const QSslCertificate certificate = error.certificate();
-        if (error.error() == QSslError::CertificateExpired && !certificate.isNull())
-            finish(CertificateDate{.subject = certificate.subjectDisplayName(),
-                                   .end = certificate.expiryDate()});
-    };
-    QObject::connect(socket, &QSslSocket::handshakeInterruptedOnError, attempt,
-                     [socket, finishIfExpired](const QSslError &error) {
-                         finishIfExpired(error);
-                         socket->continueInterruptedHandshake();
-                     });
-    // For TLS backends other than OpenSSL, which never emit handshakeInterruptedOnError().
-    QObject::connect(socket, &QSslSocket::peerVerifyError, attempt, finishIfExpired);
-    QObject::connect(socket, &QSslSocket::encrypted, attempt, fail);
-    QObject::connect(socket, &QSslSocket::errorOccurred, attempt, fail);
-    QTimer::singleShot(timeout, attempt, fail);
+    // The socket keeps the chain even if the server aborts for lack of a client certificate.
+    const auto finishWithChain = [finish, socket] { finish(firstToExpire(socket->peerCertificateChain())); };
+    QObject::connect(socket, &QSslSocket::handshakeInterruptedOnError, socket,
+                     &QSslSocket::continueInterruptedHandshake);
+    QObject::connect(socket, &QSslSocket::peerVerifyError, attempt, [finish](const QSslError &error) {
+        if (error.error() == QSslError::CertificateExpired) // for TLS backends that do not keep it
+            finish(firstToExpire({error.certificate()}));
+    });
+    QObject::connect(socket, &QSslSocket::encrypted, attempt, finishWithChain);
+    QObject::connect(socket, &QSslSocket::errorOccurred, attempt, finishWithChain);
+    QTimer::singleShot(timeout, attempt, finishWithChain);
     socket->setSslConfiguration(tls);
     socket->setProxy(proxy);
     socket->connectToHostEncrypted(url.host(), quint16(url.port()));
@@ -73,7 +83,7 @@ Call<CertificateDate> startBareHandshake(QObject &parent, const QSslConfiguratio
 
 } // namespace
 
-Call<CertificateDate> findExpiredCertificate(NetworkAccess &network, const QUrl &url)
+Call<CertificateDate> readPeerCertificate(NetworkAccess &network, const QUrl &url)
 {
     const QNetworkProxy proxy = network.proxyFor(url);
     return chained<CertificateDate>(onWorker<QSslConfiguration>(&network, &anonymousTlsConfiguration),
