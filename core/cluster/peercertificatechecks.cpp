@@ -13,18 +13,19 @@ namespace etcdscope {
 namespace {
 
 /// Returns the member's first https peer URL that can lead to it from this computer; empty = there is none.
-QUrl peerUrlToCheck(const Member &member, const ClusterState &state)
+QUrl peerUrlToCheck(const MemberState &member, const ClusterState &state)
 {
     // A loopback peer URL is used only if the cluster runs on this computer. Behind a port-forward, it would
-    // lead to an unrelated local server.
+    // lead to an unrelated local server. A hidden page stops proving that, so an earlier certificate counts
+    // too.
     const bool isClusterLocal = std::ranges::any_of(state.members, [](const MemberState &one) {
         return !one.ownEndpoint.isEmpty() && !isNetworkAddress(one.ownEndpoint.toString());
     });
-    for (const QString &text : member.peerUrls.mid(0, maxMemberUrls)) {
+    for (const QString &text : member.member.peerUrls.mid(0, maxMemberUrls)) {
         QUrl url(text, QUrl::StrictMode);
         const bool hasHost = !url.host().isEmpty() && !isWildcardAddress(text);
         const bool isTlsAddress = url.scheme() == u"https" && url.port() > 0 && hasHost;
-        if (isTlsAddress && (isClusterLocal || isNetworkAddress(text)))
+        if (isTlsAddress && (isClusterLocal || member.peerCertificate || isNetworkAddress(text)))
             return url;
     }
     return {};
@@ -65,7 +66,7 @@ void PeerCertificateChecks::checkDueMembers()
         if (check.time != 0 && silence == check.silence &&
             steadyNow() - check.time < minutes * DiskTrend::slowDiskWindowMilliseconds())
             continue;
-        const QUrl url = peerUrlToCheck(member.member, m_state);
+        const QUrl url = peerUrlToCheck(member, m_state);
         if (url.isEmpty())
             continue;
         check.time = steadyNow();

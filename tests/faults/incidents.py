@@ -139,6 +139,7 @@ class Incidents(ClusterCase):
         install("short")
         *_, last = self.start(flags=[f"--peer-cert-file={folder}/peer.crt", f"--peer-key-file={folder}/leaf.key",
                                      f"--peer-trusted-ca-file={folder}/ca.crt", "--peer-client-cert-auth"], peer_tls=True)
+        self.cleanup.enter_context(self.cluster.all_in_view())  # otherwise a loopback peer URL may be of another host
         self.assertRegex(self.findings(self.endpoints())["peer-certificate-ends"], "The peer certificate of m3 expires in 19 d")
         self.assertEqual(self.of_members("ifStopped")[1:], ["yes", "yes"])
         self.assertNotIn("log-peer-certificate", self.log_findings(last))  # our handshakes are no fault
@@ -148,7 +149,7 @@ class Incidents(ClusterCase):
         self.assertEqual((self.report["health"], self.of_members("ifStopped")), ("degraded", ["unknown"] * 3))
         self.assertEqual(self.run_program("report", self.endpoints()).stdout.count("Cannot rejoin"), 3)
         healths = self.watch(self.endpoints(), ETCDSCOPE_DISK_WINDOW="2")
-        self.assertIn("The same applies to m2 and m3.", self.first_with(healths, "peer-certificate-ends"))
+        self.assertRegex(self.first_with(healths, "peer-certificate-ends"), "m1 has expired. The same applies to m2.* m3")
 
         last.kill()
         last.start()
@@ -156,7 +157,10 @@ class Incidents(ClusterCase):
         self.assertIn("log-peer-certificate", self.log_findings(last))
         install("valid")
         last.wait_until_ready()
-        self.assertTrue(any("peer certificate" not in str(health["findings"]) for _, health in zip(range(60), healths)))
+        for _, health in zip(range(30), healths):
+            if "has expired" not in str(health["findings"]):
+                return
+        self.fail(f"the renewal is not noticed: {health['findings']}")
 
     def test_a_link_that_drops_large_packets_is_no_hanging_disk(self):
         leader, sound, starved = self.start()
@@ -172,6 +176,7 @@ class Incidents(ClusterCase):
         findings = self.findings(self.endpoints())
         self.assertEqual((self.report["health"], self.report["writes"]), ("unhealthy", "no"), findings)
         self.assertNotIn("remove it", findings["member-down"])
+        self.assertNotIn("log-slow-syncs", self.log_findings(starved))  # the log does not show the cause
 
     def test_writes_fail_when_all_links_drop_large_packets(self):
         leader, *_ = self.start()
@@ -191,6 +196,8 @@ class Incidents(ClusterCase):
         wait_until(lambda: not any(member.runs() for member in others), "the other members go on")
         self.assertIn("Each start with --force-new-cluster", self.first_with(healths, "members-dropped"))
         self.assertIn("Remove that flag before you add a member", self.findings(self.endpoints())["dead-endpoint"])
+        self.assertIn("log-force-new-cluster", self.log_findings(first))
+        self.assertIn("--force-new-cluster", str(self.log_findings(*others)))
 
     def test_a_member_with_a_cluster_of_its_own_is_not_called_never_started(self):
         first, = self.start(1)
