@@ -1416,14 +1416,6 @@ Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler oder wenn Sch
 <context>
     <name>ClusterMap</name>
     <message>
-        <source>Not started</source>
-        <translation>Nicht gestartet</translation>
-    </message>
-    <message>
-        <source>%1 was never started.</source>
-        <translation>%1 wurde nie gestartet.</translation>
-    </message>
-    <message>
         <source>Unreachable</source>
         <translation>Nicht erreichbar</translation>
     </message>
@@ -1536,6 +1528,22 @@ Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler oder wenn Sch
     <message>
         <source>The disk of %1 seems to hang.</source>
         <translation>Die Platte von %1 scheint zu hängen.</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>Stockt</translation>
+    </message>
+    <message>
+        <source>%1 stores no new entries.</source>
+        <translation>%1 speichert keine neuen Einträge.</translation>
+    </message>
+    <message>
+        <source>Not joined</source>
+        <translation>Nicht beigetreten</translation>
+    </message>
+    <message>
+        <source>%1 was added but has not joined.</source>
+        <translation>%1 wurde hinzugefügt, ist aber nicht beigetreten.</translation>
     </message>
 </context>
 <context>
@@ -3045,6 +3053,46 @@ Hilfe: &apos;%1 --help&apos;
         <source>Keys that were being written can differ in a healthy cluster.</source>
         <translation>Schlüssel, die gerade geschrieben wurden, können sich auch ohne Fehler unterscheiden.</translation>
     </message>
+    <message>
+        <source>No majority of the members is known to have the same keys. Save a snapshot of each before you repair anything.</source>
+        <translation>Von keiner Mehrheit der Member ist bekannt, dass sie dieselben Schlüssel hat. Speichern Sie von jedem einen Snapshot, bevor Sie etwas reparieren.</translation>
+    </message>
+</context>
+<context>
+    <name>DivergenceText</name>
+    <message>
+        <source>%1: revision %2, %3.</source>
+        <comment>m1, 6, 5 keys</comment>
+        <translation>%1: Revision %2, %3.</translation>
+    </message>
+    <message>
+        <source>%1: revision %2.</source>
+        <translation>%1: Revision %2.</translation>
+    </message>
+    <message>
+        <source>The members&apos; data is being compared.</source>
+        <translation>Die Daten der Member werden gerade verglichen.</translation>
+    </message>
+    <message>
+        <source>A CORRUPT alarm does not prove which member is wrong. Use Compare Hashes first.</source>
+        <translation>Ein CORRUPT-Alarm beweist nicht, welcher Member falsch liegt. Vergleichen Sie zuerst die Hashes.</translation>
+    </message>
+    <message>
+        <source>No majority of the members has the same data, so this could lose the only complete copy. Save a snapshot of each member, then restore the cluster from the best one.</source>
+        <translation>Keine Mehrheit der Member hat dieselben Daten, daher könnte so die einzige vollständige Kopie verloren gehen. Speichern Sie von jedem Member einen Snapshot und stellen Sie den Cluster dann aus dem besten wieder her.</translation>
+    </message>
+    <message>
+        <source>A new member would copy the leader&apos;s data, which differs from the majority. Move the leader first.</source>
+        <translation>Ein neuer Member würde die Daten des Leaders kopieren, die von der Mehrheit abweichen. Wechseln Sie zuerst den Leader.</translation>
+    </message>
+    <message>
+        <source>This member has the data of the majority. Replace %1 first.</source>
+        <translation>Dieser Member hat die Daten der Mehrheit. Ersetzen Sie zuerst %1.</translation>
+    </message>
+    <message>
+        <source>%1 may have keys that the others lack. Save a snapshot of it first.</source>
+        <translation>%1 kann Schlüssel haben, die den anderen fehlen. Speichern Sie zuerst einen Snapshot von ihm.</translation>
+    </message>
 </context>
 <context>
     <name>DriveRights</name>
@@ -3552,10 +3600,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Tragen Sie die Adresse eines anderen Members ein, oder stufen Sie diesen hoch. Etcdscope verbindet sich automatisch neu.</translation>
     </message>
     <message>
-        <source>Replace the member named on the Cluster page, then disarm the alarm.</source>
-        <translation>Ersetzen Sie den auf der Seite Cluster genannten Member und heben Sie dann den Alarm auf.</translation>
-    </message>
-    <message>
         <source>Watch events are being buffered, usually by a proxy. For nginx, set “proxy_buffering off;”.</source>
         <translation>Watch-Ereignisse werden gepuffert, meist von einem Proxy. Setzen Sie bei nginx „proxy_buffering off;“.</translation>
     </message>
@@ -3635,6 +3679,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Connect to a name in the certificate, or set the server name under Security.</source>
         <translation>Verbinden Sie sich mit einem Namen aus dem Zertifikat, oder setzen Sie unter „Sicherheit“ den Servernamen.</translation>
+    </message>
+    <message>
+        <source>Follow the steps on the Cluster page, then disarm the alarm.</source>
+        <translation>Folgen Sie den Schritten auf der Seite „Cluster“ und heben Sie dann den Alarm auf.</translation>
     </message>
 </context>
 <context>
@@ -4031,10 +4079,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>%1 wurde aus seinem Cluster entfernt</translation>
     </message>
     <message>
-        <source>It cannot rejoin with its old data. Add it again with etcdctl member add, and start it with an empty data directory and --initial-cluster-state=existing.</source>
-        <translation>Mit seinen alten Daten kann der Member nicht wieder beitreten. Fügen Sie ihn mit etcdctl member add erneut hinzu, und starten Sie ihn mit leerem Datenverzeichnis und --initial-cluster-state=existing.</translation>
-    </message>
-    <message>
         <source>A peer of %1 belongs to another cluster</source>
         <translation>Ein Peer von %1 gehört zu einem anderen Cluster</translation>
     </message>
@@ -4105,6 +4149,78 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>You revoked the lease of %1</source>
         <translation>Sie haben eine Lease widerrufen: %1</translation>
+    </message>
+    <message>
+        <source>It cannot rejoin with its old data. If another member starts with --force-new-cluster, remove that flag first. Then add this member again with etcdctl member add, and start it with an empty data directory and --initial-cluster-state=existing.</source>
+        <translation>Mit seinen alten Daten kann der Member nicht wieder beitreten. Wenn ein anderer Member mit --force-new-cluster startet, entfernen Sie zuerst dieses Flag. Fügen Sie diesen Member dann mit etcdctl member add wieder hinzu und starten Sie ihn mit leerem Datenverzeichnis und --initial-cluster-state=existing.</translation>
+    </message>
+    <message>
+        <source>%1 was started with --force-new-cluster</source>
+        <translation>%1 wurde mit --force-new-cluster gestartet</translation>
+    </message>
+    <message>
+        <source>Each such start removes all other members. First remove the flag, or ETCD_FORCE_NEW_CLUSTER, from its unit file, manifest or configuration file. Only then add the other members again.</source>
+        <translation>Jeder solche Start entfernt alle anderen Member. Entfernen Sie zuerst das Flag oder ETCD_FORCE_NEW_CLUSTER aus der Unit-Datei, dem Manifest oder der Konfigurationsdatei. Fügen Sie erst danach die anderen Member wieder hinzu.</translation>
+    </message>
+    <message>
+        <source>The cluster of %1 refused writes for lack of space</source>
+        <translation>Der Cluster von %1 hat Schreibzugriffe aus Platzmangel abgelehnt</translation>
+    </message>
+    <message>
+        <source>If etcdctl alarm list still shows NOSPACE, compact the history, defragment each member, and then run etcdctl alarm disarm.</source>
+        <translation>Wenn etcdctl alarm list noch NOSPACE zeigt, kompaktieren Sie den Verlauf, defragmentieren Sie jeden Member und führen Sie dann etcdctl alarm disarm aus.</translation>
+    </message>
+    <message>
+        <source>The cluster of %1 refused writes because of a CORRUPT alarm</source>
+        <translation>Der Cluster von %1 hat Schreibzugriffe wegen eines CORRUPT-Alarms abgelehnt</translation>
+    </message>
+    <message>
+        <source>%1 found that the members have different data</source>
+        <translation>%1 hat festgestellt, dass die Member unterschiedliche Daten haben</translation>
+    </message>
+    <message>
+        <source>The log does not show whose data is right. Save a snapshot of each member before you replace any, and run etcdscope report --compare-hashes.</source>
+        <translation>Das Log zeigt nicht, wessen Daten richtig sind. Speichern Sie von jedem Member einen Snapshot, bevor Sie einen ersetzen, und führen Sie etcdscope report --compare-hashes aus.</translation>
+    </message>
+    <message>
+        <source>%1 had no leader</source>
+        <translation>%1 hatte keinen Leader</translation>
+    </message>
+    <message>
+        <source>It kept starting elections and could not serve writes. Check that a majority of the members is running, and that they reach each other.</source>
+        <translation>Der Member hat immer wieder Wahlen begonnen und konnte keine Schreibzugriffe bedienen. Prüfen Sie, ob die Mehrheit der Member läuft und ob sie einander erreichen.</translation>
+    </message>
+    <message>
+        <source>%1 could not reach one or more peers</source>
+        <translation>%1 konnte einen oder mehrere Peers nicht erreichen</translation>
+    </message>
+    <message>
+        <source>Check that they are running, then their peer URLs and the network.</source>
+        <translation>Prüfen Sie, ob sie laufen, danach ihre Peer-URLs und das Netzwerk.</translation>
+    </message>
+    <message>
+        <source>Linearizable reads timed out on %1</source>
+        <translation>Linearisierbare Lesezugriffe auf %1 liefen in ein Timeout</translation>
+    </message>
+    <message>
+        <source>Check that it has a leader, that no member&apos;s disk hangs, and the network between the members.</source>
+        <translation>Prüfen Sie, ob der Member einen Leader hat, ob der Datenträger eines Members hängt, und das Netzwerk zwischen den Membern.</translation>
+    </message>
+    <message>
+        <source>%1 sent its heartbeats late</source>
+        <translation>%1 hat seine Heartbeats verspätet gesendet</translation>
+    </message>
+    <message>
+        <source>Check its disk and its CPU.</source>
+        <translation>Prüfen Sie seinen Datenträger und seine CPU.</translation>
+    </message>
+    <message>
+        <source>%1 kept restarting without a clean stop</source>
+        <translation>%1 wurde immer wieder ohne sauberes Beenden neu gestartet</translation>
+    </message>
+    <message>
+        <source>Check its fatal errors, its memory limit and its liveness probe.</source>
+        <translation>Prüfen Sie seine fatalen Fehler, sein Speicherlimit und seine Liveness-Probe.</translation>
     </message>
 </context>
 <context>
@@ -4322,10 +4438,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Korrupt</translation>
     </message>
     <message>
-        <source>The members&apos; data differed. Find the member that is wrong, remove it and add it again, and only then disarm the alarm.</source>
-        <translation>Die Daten der Member waren verschieden. Finden Sie den fehlerhaften Member, entfernen Sie ihn, fügen Sie ihn wieder hinzu und heben Sie erst dann den Alarm auf.</translation>
-    </message>
-    <message>
         <source>The WAL of %1 cannot be read.</source>
         <translation>Das WAL von %1 ist nicht lesbar.</translation>
     </message>
@@ -4492,6 +4604,14 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>If the member runs on this disk, free space or enlarge the volume. Do not delete files in “wal” or “snap”.</source>
         <translation>Falls der Member auf diesem Datenträger läuft, schaffen Sie Platz oder vergrößern Sie das Volume. Löschen Sie keine Dateien in „wal“ oder „snap“.</translation>
+    </message>
+    <message>
+        <source>If nobody removed it, first make sure that no member starts with --force-new-cluster.</source>
+        <translation>Hat ihn niemand entfernt, stellen Sie zuerst sicher, dass kein Member mit --force-new-cluster startet.</translation>
+    </message>
+    <message>
+        <source>The members&apos; data differed. Save a snapshot of each. Replace a member only if a majority agrees against it, and only then disarm the alarm.</source>
+        <translation>Die Daten der Member wichen voneinander ab. Speichern Sie von jedem einen Snapshot. Ersetzen Sie einen Member nur, wenn eine Mehrheit gegen ihn übereinstimmt, und heben Sie erst dann den Alarm auf.</translation>
     </message>
 </context>
 <context>
@@ -4744,14 +4864,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Ein weiterer Ausfall kostet das Quorum.</translation>
     </message>
     <message>
-        <source>The members have different data.</source>
-        <translation>Die Member haben unterschiedliche Daten.</translation>
-    </message>
-    <message>
-        <source>Their hashes differ at revision %1. The page of each member shows its hash. Replace the member that differs from the others.</source>
-        <translation>Ihre Hashes weichen bei Revision %1 ab. Die Seite jedes Members zeigt seinen Hash. Ersetzen Sie den Member, der von den anderen abweicht.</translation>
-    </message>
-    <message>
         <source>It changed %1 times in 15 minutes, and writes stall each time. Check the disks and the network between the members.</source>
         <translation>Er hat in 15 Minuten %1-mal gewechselt, und jedes Mal stockt das Schreiben. Prüfen Sie die Platten und das Netz zwischen den Membern.</translation>
     </message>
@@ -4808,10 +4920,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Ist die Quota erreicht, lehnt etcd neue Daten ab. Kompaktieren Sie (das verwirft alle älteren Revisionen) und defragmentieren Sie dann.</translation>
     </message>
     <message>
-        <source>The cluster refuses writes. Remove this member, add it again with an empty data directory, and disarm the alarm.</source>
-        <translation>Der Cluster verweigert das Schreiben. Entfernen Sie diesen Member, fügen Sie ihn mit leerem Datenverzeichnis wieder hinzu und heben Sie den Alarm auf.</translation>
-    </message>
-    <message>
         <source>The cluster refuses writes. That member is gone, so disarm the alarm.</source>
         <translation>Der Cluster verweigert das Schreiben. Diesen Member gibt es nicht mehr, heben Sie also den Alarm auf.</translation>
     </message>
@@ -4834,14 +4942,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Both advertise %1. Give each an address of its own.</source>
         <translation>Beide geben %1 bekannt. Geben Sie jedem eine eigene Adresse.</translation>
-    </message>
-    <message>
-        <source>%1 was added but never started.</source>
-        <translation>%1 wurde hinzugefügt, aber nie gestartet.</translation>
-    </message>
-    <message>
-        <source>Start it with the command on its page, or remove it.</source>
-        <translation>Starten Sie ihn mit dem Befehl auf seiner Seite, oder entfernen Sie ihn.</translation>
     </message>
     <message>
         <source>It refuses Maintenance.Status. %1</source>
@@ -4940,20 +5040,12 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>%1 hat %2. Standardmäßig lehnt etcd Anfragen über 1,5 MiB ab. Teilen Sie den Wert oder erhöhen Sie --max-request-bytes.</translation>
     </message>
     <message>
-        <source>Their hashes differ at revision %1. Replace the member that differs from the others.</source>
-        <translation>Ihre Hashes unterscheiden sich bei Revision %1. Ersetzen Sie den Member, der von den anderen abweicht.</translation>
-    </message>
-    <message>
         <source>The cluster does not accept the login.</source>
         <translation>Der Cluster nimmt die Anmeldung nicht an.</translation>
     </message>
     <message>
         <source>The server refuses Cluster.MemberList, so only the endpoints of this connection are known. %1</source>
         <translation>Der Server verweigert Cluster.MemberList, daher sind nur die Endpunkte dieser Verbindung bekannt. %1</translation>
-    </message>
-    <message>
-        <source>Start it, or remove it.</source>
-        <translation>Starten oder entfernen Sie ihn.</translation>
     </message>
     <message>
         <source>Find Differing Keys…</source>
@@ -5130,10 +5222,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Unter %1 antwortet kein Member dieses Clusters.</translation>
     </message>
     <message>
-        <source>If its member was removed, also remove the endpoint from your connections and clients. After --force-new-cluster, do not start the former members with their old data.</source>
-        <translation>Wurde der Member entfernt, entfernen Sie auch den Endpunkt aus Ihren Verbindungen und Clients. Starten Sie nach --force-new-cluster die früheren Member nicht mit ihren alten Daten.</translation>
-    </message>
-    <message>
         <source>The certificate of %1 is not valid yet.</source>
         <translation>Das Zertifikat von %1 ist noch nicht gültig.</translation>
     </message>
@@ -5144,10 +5232,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Clients cannot connect to it. Renew the certificate, or check the clocks.</source>
         <translation>Clients können sich nicht verbinden. Erneuern Sie das Zertifikat oder prüfen Sie die Uhren.</translation>
-    </message>
-    <message>
-        <source>Its revision %1 at applied index %2 does not match theirs. Find the differing keys, then replace the member that is wrong.</source>
-        <translation>Seine Revision %1 beim Applied Index %2 passt nicht zu ihrer. Suchen Sie die abweichenden Schlüssel und ersetzen Sie dann den fehlerhaften Member.</translation>
     </message>
     <message>
         <source>%1 is cut off from the leader.</source>
@@ -5180,10 +5264,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Compare “etcdctl member list” on each endpoint before you change any member.</source>
         <translation>Vergleichen Sie „etcdctl member list“ an jedem Endpunkt, bevor Sie Member ändern.</translation>
-    </message>
-    <message>
-        <source>Save a snapshot of both sides, because each may have writes that the other lacks. Then stop the member that has split off. While the others have a quorum, remove it there, and add it again with an empty data directory.</source>
-        <translation>Speichern Sie von beiden Seiten einen Snapshot, denn jede kann Änderungen haben, die der anderen fehlen. Stoppen Sie dann den abgespaltenen Member. Solange die übrigen ein Quorum haben, entfernen Sie ihn dort und fügen ihn mit leerem Datenverzeichnis wieder hinzu.</translation>
     </message>
     <message>
         <source>A leader that stalls and is replaced can revoke leases that are still renewed, which deletes their keys.</source>
@@ -5342,10 +5422,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Ein CORRUPT-Alarm ist aktiv.</translation>
     </message>
     <message>
-        <source>The cluster refuses writes. A user with the root role can see which member must be replaced.</source>
-        <translation>Der Cluster lehnt Schreibvorgänge ab. Ein Benutzer mit der Rolle root sieht, welcher Member ersetzt werden muss.</translation>
-    </message>
-    <message>
         <source>%1 has raised a CORRUPT alarm.</source>
         <translation>%1 hat einen CORRUPT-Alarm ausgelöst.</translation>
     </message>
@@ -5478,10 +5554,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Seine Peers sind noch mit ihm verbunden, er läuft also. Prüfen Sie das Netzwerk dorthin und seinen Client-Port.</translation>
     </message>
     <message>
-        <source>Its peers have lost it too. Check its process and its log. If it is permanently lost, remove it before you add another.</source>
-        <translation>Auch seine Peers haben ihn verloren. Prüfen Sie seinen Prozess und sein Log. Ist er dauerhaft verloren, entfernen Sie ihn, bevor Sie einen anderen hinzufügen.</translation>
-    </message>
-    <message>
         <source>Check its process, its log, and the network between you.</source>
         <translation>Prüfen Sie seinen Prozess, sein Log und das Netzwerk dorthin.</translation>
     </message>
@@ -5601,10 +5673,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Data differs</source>
         <translation>Daten weichen ab</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>Nicht gestartet</translation>
     </message>
     <message>
         <source>the quorum is at risk</source>
@@ -5784,16 +5852,8 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Das Peer-Zertifikat von %1 ist abgelaufen.</translation>
     </message>
     <message>
-        <source>It was valid until %1. The member runs, but its peers refuse it, so it serves no clients. Renew the certificate and restart the member. Keep its data.</source>
-        <translation>Es war bis %1 gültig. Der Member läuft, aber seine Peers weisen ihn ab, daher bedient er keine Clients. Erneuern Sie das Zertifikat und starten Sie den Member neu. Behalten Sie seine Daten.</translation>
-    </message>
-    <message>
         <source>Its peers are still connected to it. It may be frozen, overloaded or out of open files, or the network between you may be down.</source>
         <translation>Seine Peers sind noch mit ihm verbunden. Er kann eingefroren, überlastet oder am Limit offener Dateien sein, oder das Netzwerk dorthin ist gestört.</translation>
-    </message>
-    <message>
-        <source>It has no connection to %1 either. It is down, or the network between them is. Check its process and its log. If it is permanently lost, remove it before you add another.</source>
-        <translation>Auch zu %1 hat er keine Verbindung. Er selbst oder das Netz dazwischen ist ausgefallen. Prüfen Sie seinen Prozess und sein Log. Ist er endgültig verloren, entfernen Sie ihn, bevor Sie einen anderen hinzufügen.</translation>
     </message>
     <message>
         <source>The file fills %1 of the quota, which also counts unused space.</source>
@@ -5929,10 +5989,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Platte hängt</translation>
     </message>
     <message>
-        <source>The disk of %1 seems to hang.</source>
-        <translation>Die Platte von %1 scheint zu hängen.</translation>
-    </message>
-    <message>
         <source>It writes nothing more to its WAL, so it does not vote, and its status is outdated. Check the volume of its WAL. Do not stop or remove another member meanwhile.</source>
         <translation>Er schreibt nichts mehr in sein WAL. Daher stimmt er nicht ab, und sein Status ist veraltet. Prüfen Sie das Volume seines WAL. Stoppen oder entfernen Sie bis dahin keinen anderen Member.</translation>
     </message>
@@ -5979,6 +6035,134 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Clock drift</source>
         <translation>Uhrabweichung</translation>
+    </message>
+    <message>
+        <source>Save a snapshot of both sides, because each may have writes that the other lacks. Then stop the member that has split off, and remove --force-new-cluster from its settings. While the others have a quorum, remove it there, and add it again with an empty data directory.</source>
+        <translation>Speichern Sie von beiden Seiten einen Snapshot, denn jede kann Schreibvorgänge haben, die der anderen fehlen. Stoppen Sie dann den abgespaltenen Member und entfernen Sie --force-new-cluster aus seinen Einstellungen. Solange die anderen ein Quorum haben, entfernen Sie ihn dort und fügen ihn mit leerem Datenverzeichnis wieder hinzu.</translation>
+    </message>
+    <message>
+        <source>Not joined</source>
+        <translation>Nicht beigetreten</translation>
+    </message>
+    <message>
+        <source>Renew the peer certificate of %1, then start the member. Keep its data.</source>
+        <translation>Erneuern Sie das Peer-Zertifikat von %1 und starten Sie dann den Member. Behalten Sie seine Daten.</translation>
+    </message>
+    <message>
+        <source>It was valid until %1, so its peers refuse it.</source>
+        <translation>Es war bis %1 gültig, daher lehnen seine Peers es ab.</translation>
+    </message>
+    <message>
+        <source>Its peers have lost it too. Check its process and its log.</source>
+        <translation>Auch seine Peers haben ihn verloren. Prüfen Sie seinen Prozess und sein Log.</translation>
+    </message>
+    <message>
+        <source>It has no connection to %1 either. It is down, or the network between them is. Check its process and its log.</source>
+        <translation>Er hat auch keine Verbindung zu %1. Er ist ausgefallen, oder das Netzwerk dazwischen. Prüfen Sie seinen Prozess und sein Log.</translation>
+    </message>
+    <message>
+        <source>If it is permanently lost, remove it before you add another.</source>
+        <translation>Ist er endgültig verloren, entfernen Sie ihn, bevor Sie einen anderen hinzufügen.</translation>
+    </message>
+    <message>
+        <source>It answers, but does not help to commit writes. Check whether its link to the leader drops large packets (MTU), whether it is receiving a snapshot, and its disk. Do not stop or remove another member meanwhile.</source>
+        <translation>Er antwortet, hilft aber nicht, Schreibvorgänge zu committen. Prüfen Sie, ob seine Verbindung zum Leader große Pakete verwirft (MTU), ob er gerade einen Snapshot empfängt, und seinen Datenträger. Stoppen oder entfernen Sie solange keinen anderen Member.</translation>
+    </message>
+    <message>
+        <source>The members&apos; clocks differ by about %1.</source>
+        <translation>Die Uhren der Member weichen um etwa %1 voneinander ab.</translation>
+    </message>
+    <message>
+        <source>%1 agrees with this computer, and the others do not. Check the time source of every member.</source>
+        <translation>%1 stimmt mit diesem Computer überein, die anderen nicht. Prüfen Sie die Zeitquelle jedes Members.</translation>
+    </message>
+    <message>
+        <source>Their hashes differ at revision %1.</source>
+        <translation>Ihre Hashes unterscheiden sich bei Revision %1.</translation>
+    </message>
+    <message>
+        <source>No two members are known to have the same data.</source>
+        <translation>Von keinen zwei Membern ist bekannt, dass sie dieselben Daten haben.</translation>
+    </message>
+    <message>
+        <source>No majority of the members has the same data.</source>
+        <translation>Keine Mehrheit der Member hat dieselben Daten.</translation>
+    </message>
+    <message>
+        <source>Save a snapshot of each member first, and replace none. Then find the differing keys, and restore the cluster from the best snapshot.</source>
+        <translation>Speichern Sie zuerst von jedem Member einen Snapshot und ersetzen Sie keinen. Suchen Sie dann die abweichenden Schlüssel und stellen Sie den Cluster aus dem besten Snapshot wieder her.</translation>
+    </message>
+    <message>
+        <source>Save a snapshot of it first, and find the differing keys. If the majority is right, replace this member. Otherwise restore the cluster from that snapshot, after you have saved one of another member too.</source>
+        <translation>Speichern Sie zuerst einen Snapshot von ihm und suchen Sie die abweichenden Schlüssel. Hat die Mehrheit recht, ersetzen Sie diesen Member. Andernfalls stellen Sie den Cluster aus diesem Snapshot wieder her, nachdem Sie auch von einem anderen Member einen gespeichert haben.</translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes. A user with the root role can compare the members&apos; data.</source>
+        <translation>Der Cluster lehnt Schreibvorgänge ab. Ein Benutzer mit der Rolle root kann die Daten der Member vergleichen.</translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes. The alarm does not prove which member is wrong. Compare the hashes, and save a snapshot of a member before you replace it. Then disarm the alarm.</source>
+        <translation>Der Cluster lehnt Schreibvorgänge ab. Der Alarm beweist nicht, welcher Member falsch liegt. Vergleichen Sie die Hashes und speichern Sie einen Snapshot eines Members, bevor Sie ihn ersetzen. Heben Sie dann den Alarm auf.</translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes. Save a snapshot, then check its keys or restore a backup, and disarm the alarm.</source>
+        <translation>Der Cluster lehnt Schreibvorgänge ab. Speichern Sie einen Snapshot, prüfen Sie dann seine Schlüssel oder stellen Sie ein Backup wieder her, und heben Sie den Alarm auf.</translation>
+    </message>
+    <message>
+        <source>The peer certificate of %1</source>
+        <translation>Das Peer-Zertifikat von %1</translation>
+    </message>
+    <message>
+        <source>Open links keep working, but from then on a member that restarts cannot rejoin. Renew the files before you restart any member.</source>
+        <translation>Offene Verbindungen funktionieren weiter, aber ab dann kann ein neu gestarteter Member nicht wieder beitreten. Erneuern Sie die Dateien, bevor Sie einen Member neu starten.</translation>
+    </message>
+    <message>
+        <source>Writes fail</source>
+        <translation>Schreiben scheitert</translation>
+    </message>
+    <message>
+        <source>The cluster cannot commit writes.</source>
+        <translation>Der Cluster kann keine Schreibvorgänge committen.</translation>
+    </message>
+    <message>
+        <source>Too few members store new entries. Check their processes, their disks, and whether the links between them pass large packets.</source>
+        <translation>Zu wenige Member speichern neue Einträge. Prüfen Sie ihre Prozesse, ihre Datenträger und ob die Verbindungen zwischen ihnen große Pakete durchlassen.</translation>
+    </message>
+    <message>
+        <source>Peer certificate</source>
+        <translation>Peer-Zertifikat</translation>
+    </message>
+    <message>
+        <source>Members dropped</source>
+        <translation>Member entfernt</translation>
+    </message>
+    <message>
+        <source>%1 has restarted, and all other members were removed.</source>
+        <translation>%1 wurde neu gestartet, und alle anderen Member wurden entfernt.</translation>
+    </message>
+    <message>
+        <source>Each start with --force-new-cluster does that. Make sure that this flag is gone from its settings before you add members again. Keep the others&apos; data directories, which may have newer writes.</source>
+        <translation>Das geschieht bei jedem Start mit --force-new-cluster. Stellen Sie sicher, dass dieses Flag nicht mehr in seinen Einstellungen steht, bevor Sie wieder Member hinzufügen. Behalten Sie die Datenverzeichnisse der anderen, denn sie können neuere Schreibvorgänge enthalten.</translation>
+    </message>
+    <message>
+        <source>If you removed its member, also remove the endpoint from your connections and clients. Otherwise check the remaining members for --force-new-cluster, which removes the others at every start. Remove that flag before you add a member, and keep the old data directories.</source>
+        <translation>Haben Sie seinen Member entfernt, entfernen Sie auch den Endpunkt aus Ihren Verbindungen und Clients. Andernfalls prüfen Sie die verbliebenen Member auf --force-new-cluster, das bei jedem Start die anderen entfernt. Entfernen Sie dieses Flag, bevor Sie einen Member hinzufügen, und behalten Sie die alten Datenverzeichnisse.</translation>
+    </message>
+    <message>
+        <source>%1 was added but has not joined.</source>
+        <translation>%1 wurde hinzugefügt, ist aber nicht beigetreten.</translation>
+    </message>
+    <message>
+        <source>Check that it runs, and that its peers can reach it. Started without --initial-cluster-state=existing, it forms a cluster of its own. Save a snapshot of that before you empty its data directory.</source>
+        <translation>Prüfen Sie, ob er läuft und ob seine Peers ihn erreichen. Ohne --initial-cluster-state=existing gestartet, bildet er einen eigenen Cluster. Speichern Sie davon einen Snapshot, bevor Sie sein Datenverzeichnis leeren.</translation>
+    </message>
+    <message>
+        <source>A member advertises %1.</source>
+        <translation>Ein Member gibt %1 bekannt.</translation>
+    </message>
+    <message>
+        <source>Clients and peers that use the member list cannot connect there. Advertise an address that they can reach, and use this one only to listen on.</source>
+        <translation>Clients und Peers, die die Member-Liste verwenden, können sich dorthin nicht verbinden. Geben Sie eine für sie erreichbare Adresse bekannt und verwenden Sie diese nur zum Lauschen.</translation>
     </message>
 </context>
 <context>
@@ -6569,8 +6753,8 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, 1, wenn nicht, 2 nach einem 
         <translation>Stimmt mit den anderen Membern überein</translation>
     </message>
     <message>
-        <source>Its disk hangs</source>
-        <translation>Seine Platte hängt</translation>
+        <source>Differs from other members</source>
+        <translation>Weicht von anderen Membern ab</translation>
     </message>
 </context>
 <context>
@@ -8903,6 +9087,38 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>This member may already be missing from the quorum.</source>
         <translation>Dieser Member fehlt möglicherweise bereits im Quorum.</translation>
     </message>
+    <message>
+        <source>Stalled</source>
+        <translation>Stockt</translation>
+    </message>
+    <message>
+        <source>The disk of %1 seems to hang.</source>
+        <translation>Die Platte von %1 scheint zu hängen.</translation>
+    </message>
+    <message>
+        <source>%1 stores no new entries.</source>
+        <translation>%1 speichert keine neuen Einträge.</translation>
+    </message>
+    <message>
+        <source>Data differs</source>
+        <translation>Daten weichen ab</translation>
+    </message>
+    <message>
+        <source>Cannot rejoin</source>
+        <translation>Kein Wiederbeitritt</translation>
+    </message>
+    <message>
+        <source>May not rejoin</source>
+        <translation>Wiederbeitritt fraglich</translation>
+    </message>
+    <message>
+        <source>The peer certificate of %1 has expired.</source>
+        <translation>Das Peer-Zertifikat von %1 ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Peer certificate expires</source>
+        <translation>Peer-Zertifikat läuft ab</translation>
+    </message>
 </context>
 <context>
     <name>Menus</name>
@@ -10547,10 +10763,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Quorumverlust</translation>
     </message>
     <message>
-        <source>The disk of %1 seems to hang, so it does not vote. etcd does not notice that, and may accept a change that stops the cluster.</source>
-        <translation>Die Platte von %1 scheint zu hängen, daher stimmt er nicht ab. etcd bemerkt das nicht und kann eine Änderung annehmen, die den Cluster anhält.</translation>
-    </message>
-    <message>
         <source>Unreachable: %1. To protect quorum, the cluster may reject this change. Start the missing members first, or remove them if they are permanently lost.</source>
         <translation>Nicht erreichbar: %1. Um sein Quorum zu schützen, kann der Cluster diese Änderung ablehnen. Starten Sie zuerst die fehlenden Member, oder entfernen Sie sie, wenn sie für immer verloren sind.</translation>
     </message>
@@ -10561,6 +10773,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>%1 One failure would lose the quorum.</source>
         <translation>%1 Ein Ausfall würde das Quorum kosten.</translation>
+    </message>
+    <message>
+        <source>etcd does not notice that, and may accept a change that stops the cluster.</source>
+        <translation>etcd bemerkt das nicht und kann eine Änderung annehmen, die den Cluster stoppt.</translation>
     </message>
 </context>
 <context>
@@ -11034,6 +11250,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>The clock of %1 is %2 behind its peers.</source>
         <translation>Die Uhr von %1 geht gegenüber seinen Peers %2 nach.</translation>
     </message>
+    <message>
+        <source>The log shows that this has ended.</source>
+        <translation>Das Log zeigt, dass dies vorbei ist.</translation>
+    </message>
 </context>
 <context>
     <name>ReportHtmlText</name>
@@ -11225,10 +11445,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>hier nicht erreichbar</translation>
     </message>
     <message>
-        <source>never started</source>
-        <translation>nie gestartet</translation>
-    </message>
-    <message>
         <source>does not answer</source>
         <translation>antwortet nicht</translation>
     </message>
@@ -11339,6 +11555,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>If it stops</source>
         <translation>Bei Ausfall</translation>
+    </message>
+    <message>
+        <source>has not joined</source>
+        <translation>ist nicht beigetreten</translation>
     </message>
 </context>
 <context>
@@ -14030,10 +14250,6 @@ Exit-Status: 0, wenn nichts gefunden wurde, 1 bei einer Warnung oder Schlimmerem
         <translation>Fügen Sie das Datenverzeichnis jedes verbliebenen Members hinzu.</translation>
     </message>
     <message>
-        <source>These members have diverged and applied different requests. Choose by their keys.</source>
-        <translation>Diese Member sind auseinandergelaufen und haben verschiedene Anfragen angewendet. Wählen Sie anhand ihrer Schlüssel.</translation>
-    </message>
-    <message>
         <source>None of these can run alone. Open the newest in a tab, and use “Save as Snapshot…”.</source>
         <translation>Keiner davon kann allein weitermachen. Öffnen Sie den neuesten in einem Tab und verwenden Sie „Als Snapshot speichern…“.</translation>
     </message>
@@ -14104,6 +14320,10 @@ Exit-Status: 0, wenn nichts gefunden wurde, 1 bei einer Warnung oder Schlimmerem
     <message>
         <source>Range deletion requested</source>
         <translation>Bereichslöschung angefragt</translation>
+    </message>
+    <message>
+        <source>These members have diverged and applied different requests. Keep a snapshot or the data directory of each, then choose by their keys.</source>
+        <translation>Diese Member sind auseinandergelaufen und haben verschiedene Anfragen angewendet. Behalten Sie von jedem einen Snapshot oder das Datenverzeichnis und wählen Sie dann anhand ihrer Schlüssel.</translation>
     </message>
 </context>
 <context>
@@ -16654,6 +16874,10 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <source>Filter by name</source>
         <translation>Namen filtern</translation>
     </message>
+    <message>
+        <source>Anyone who can connect has full access to the v2 keys. Switch to v2 and enable authentication there too.</source>
+        <translation>Jeder, der sich verbinden kann, hat vollen Zugriff auf die v2-Schlüssel. Wechseln Sie zu v2, und aktivieren Sie auch dort die Authentifizierung.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AccountPage</name>
@@ -17854,6 +18078,105 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::BusyKeysPane</name>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Writes/s</source>
+        <translation>Writes/s</translation>
+    </message>
+    <message>
+        <source>Share</source>
+        <translation>Anteil</translation>
+    </message>
+    <message>
+        <source>Same value</source>
+        <translation>Gleicher Wert</translation>
+    </message>
+    <message>
+        <source>Written</source>
+        <translation>Geschrieben</translation>
+    </message>
+    <message>
+        <source>Busiest keys</source>
+        <translation>Aktivste Schlüssel</translation>
+    </message>
+    <message>
+        <source>etcd does not tell which keys are read.</source>
+        <translation>etcd verrät nicht, welche Schlüssel gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>Beobachten</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>Schlüssel öffnen</translation>
+    </message>
+    <message>
+        <source>%1 writes a second, over the last %2</source>
+        <translation>%1 Schreibvorgänge pro Sekunde, in den letzten %2</translation>
+    </message>
+    <message>
+        <source>%1 writes a second, over the last minute</source>
+        <translation>%1 Schreibvorgänge pro Sekunde, in der letzten Minute</translation>
+    </message>
+    <message>
+        <source>No writes were seen.</source>
+        <translation>Es wurden keine Schreibvorgänge gesehen.</translation>
+    </message>
+    <message>
+        <source>Writes are counted only with the v3 API. Use the Watch page to see them.</source>
+        <translation>Schreibvorgänge werden nur mit der v3-API gezählt. Die Seite „Watch“ zeigt sie.</translation>
+    </message>
+    <message>
+        <source>This tab may read no keys, so it cannot count writes. Sign in as a user who may read them.</source>
+        <translation>Dieser Tab darf keine Schlüssel lesen und kann daher keine Schreibvorgänge zählen. Melden Sie sich als Benutzer mit Leserecht an.</translation>
+    </message>
+    <message>
+        <source>Writes are counted only while this tab is live. The status line says why it is not.</source>
+        <translation>Schreibvorgänge werden nur gezählt, solange dieser Tab live ist. Die Statuszeile sagt, warum er es nicht ist.</translation>
+    </message>
+    <message>
+        <source>Only some keys are counted, because of the connection&apos;s prefixes or the user&apos;s permissions.</source>
+        <translation>Wegen der Präfixe der Verbindung oder der Rechte des Benutzers werden nur manche Schlüssel gezählt.</translation>
+    </message>
+    <message>
+        <source>%1 of the last minute could not be counted.</source>
+        <translation>%1 der letzten Minute konnten nicht gezählt werden.</translation>
+    </message>
+    <message>
+        <source>Show Keys</source>
+        <translation>Schlüssel zeigen</translation>
+    </message>
+    <message>
+        <source>No row is selected.</source>
+        <translation>Keine Zeile ist ausgewählt.</translation>
+    </message>
+    <message>
+        <source>other keys</source>
+        <translation>übrige Schlüssel</translation>
+    </message>
+    <message>
+        <source>Puts and deletes</source>
+        <translation>Puts und Deletes</translation>
+    </message>
+    <message>
+        <source>Unknown: the previous values were not seen, or are too long to compare.</source>
+        <translation>Unbekannt: Die vorherigen Werte wurden nicht gesehen oder sind zu lang für einen Vergleich.</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/s</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CacheShelf</name>
     <message>
         <source>The timeline cannot be saved to disk. It lasts until this tab is closed.</source>
@@ -18313,17 +18636,8 @@ Nicht verfügbar: %2</translation>
         <translation>, </translation>
     </message>
     <message>
-        <source> · </source>
-        <translation> · </translation>
-    </message>
-    <message>
         <source>values at %1</source>
         <translation>Werte um %1</translation>
-    </message>
-    <message>
-        <source>checked %1</source>
-        <comment>2 s ago</comment>
-        <translation>geprüft %1</translation>
     </message>
     <message>
         <source>Metrics URLs</source>
@@ -18338,10 +18652,6 @@ Nicht verfügbar: %2</translation>
         <translation>Metrik-URLs festlegen…</translation>
     </message>
     <message>
-        <source>changing members requires the root role</source>
-        <translation>Member ändern erfordert die Rolle root</translation>
-    </message>
-    <message>
         <source>There are no metrics at %1. etcd may serve them on another port.</source>
         <translation>Unter %1 gibt es keine Metriken. etcd bietet sie vielleicht auf einem anderen Port an.</translation>
     </message>
@@ -18352,10 +18662,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>All Charts</source>
         <translation>Alle Diagramme</translation>
-    </message>
-    <message>
-        <source>Cluster actions</source>
-        <translation>Cluster-Aktionen</translation>
     </message>
     <message>
         <source>Metrics URLs, such as http://10.0.0.3:2381. Enter applies, Esc cancels.</source>
@@ -18398,10 +18704,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Timeline</source>
         <translation>Zeitleiste</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>Member</translation>
     </message>
     <message numerus="yes">
         <source>%n restart(s)</source>
@@ -18469,6 +18771,25 @@ Nicht verfügbar: %2</translation>
             <numerusform>%n Wechsel der Cluster-ID</numerusform>
             <numerusform>%n Wechsel der Cluster-ID</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ClusterViews</name>
+    <message>
+        <source>Members</source>
+        <translation>Member</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>Traffic</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Zeitleiste</translation>
+    </message>
+    <message>
+        <source>Cluster actions</source>
+        <translation>Cluster-Aktionen</translation>
     </message>
 </context>
 <context>
@@ -18688,6 +19009,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Waiting for the members to answer.</source>
         <translation>Die Antworten der Member stehen noch aus.</translation>
+    </message>
+    <message>
+        <source>Show Tr&amp;affic</source>
+        <translation>Tr&amp;affic anzeigen</translation>
+    </message>
+    <message>
+        <source>Changing members requires the root role.</source>
+        <translation>Member zu ändern erfordert die Rolle root.</translation>
     </message>
 </context>
 <context>
@@ -23092,25 +23421,6 @@ Nicht verfügbar: %2</translation>
         <translation>Zeitleiste anzeigen</translation>
     </message>
     <message>
-        <source>Checks</source>
-        <translation>Prüfungen</translation>
-    </message>
-    <message>
-        <source>Notes</source>
-        <translation>Hinweise</translation>
-    </message>
-    <message>
-        <source>Recent events</source>
-        <translation>Letzte Ereignisse</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n Problem</numerusform>
-            <numerusform>%n Probleme</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Latest: %1</source>
         <translation>Zuletzt: %1</translation>
     </message>
@@ -23129,10 +23439,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Set Metrics URLs…</source>
         <translation>Metrik-URLs festlegen…</translation>
-    </message>
-    <message>
-        <source>No health problems found</source>
-        <translation>Keine Betriebsprobleme gefunden</translation>
     </message>
 </context>
 <context>
@@ -27821,10 +28127,6 @@ Nicht verfügbar: %2</translation>
         <translation>Wählen Sie zuerst einen Alarm auf der Seite „Alarme“.</translation>
     </message>
     <message>
-        <source>A CORRUPT alarm is active, so its data may be wrong even if the checksum matches. Take the snapshot from a member without the alarm.</source>
-        <translation>Ein CORRUPT-Alarm ist aktiv, die Daten können also trotz passender Prüfsumme falsch sein. Nehmen Sie den Snapshot von einem Member ohne Alarm.</translation>
-    </message>
-    <message>
         <source>Outcome unknown: the cluster did not respond. %1</source>
         <translation>Ergebnis unbekannt: Der Cluster hat nicht geantwortet. %1</translation>
     </message>
@@ -27891,6 +28193,38 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A member that was not replaced will serve wrong data.</source>
         <translation>Ein Member, der nicht ersetzt wurde, wird falsche Daten liefern.</translation>
+    </message>
+    <message>
+        <source>Save a snapshot of which member?</source>
+        <translation>Von welchem Member einen Snapshot speichern?</translation>
+    </message>
+    <message>
+        <source>The members&apos; data differs, so save one of each.</source>
+        <translation>Die Daten der Member weichen voneinander ab. Speichern Sie daher von jedem einen.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be asked from here. Stop it, and copy its data directory.</source>
+        <translation>%1 kann von hier nicht abgefragt werden. Stoppen Sie ihn und kopieren Sie sein Datenverzeichnis.</translation>
+    </message>
+    <message>
+        <source>%1 is saved.</source>
+        <translation>%1 ist gespeichert.</translation>
+    </message>
+    <message>
+        <source>%1 is asked at %2, with this tab&apos;s credentials, if any.</source>
+        <translation>%1 wird unter %2 abgefragt, gegebenenfalls mit den Zugangsdaten dieses Tabs.</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable.</source>
+        <translation>%1 ist nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>A CORRUPT alarm is active, so its data may be wrong even if the checksum matches. Compare the hashes, and save a snapshot of each member that differs.</source>
+        <translation>Ein CORRUPT-Alarm ist aktiv, daher können die Daten trotz passender Prüfsumme falsch sein. Vergleichen Sie die Hashes und speichern Sie von jedem abweichenden Member einen Snapshot.</translation>
+    </message>
+    <message>
+        <source>The members&apos; data differs. Save a snapshot of each before you restore one.</source>
+        <translation>Die Daten der Member weichen voneinander ab. Speichern Sie von jedem einen Snapshot, bevor Sie einen wiederherstellen.</translation>
     </message>
 </context>
 <context>
@@ -28424,10 +28758,6 @@ Nicht verfügbar: %2</translation>
         <translation>Der Cluster wird das Quorum verlieren. Ohne Quorum lässt sich die Änderung nicht rückgängig machen.</translation>
     </message>
     <message>
-        <source>The disk of %1 seems to hang.</source>
-        <translation>Die Platte von %1 scheint zu hängen.</translation>
-    </message>
-    <message>
         <source>%1 is unreachable.</source>
         <translation>%1 ist nicht erreichbar.</translation>
     </message>
@@ -28438,6 +28768,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A wrong URL would not affect the quorum.</source>
         <translation>Eine falsche URL hätte keine Folgen für das Quorum.</translation>
+    </message>
+    <message>
+        <source>Without a quorum, no member can be removed. Repair the missing members first.</source>
+        <translation>Ohne Quorum lässt sich kein Member entfernen. Reparieren Sie zuerst die fehlenden Member.</translation>
     </message>
 </context>
 <context>
@@ -31312,10 +31646,6 @@ Nicht verfügbar: %2</translation>
         <translation>Der Learner ist beigetreten. Stufen Sie ihn hoch, sobald er den Leader eingeholt hat.</translation>
     </message>
     <message>
-        <source>The new member votes. Keep the old data directory until the hashes match. Alarms of the old member stay until you disarm them.</source>
-        <translation>Der neue Member ist stimmberechtigt. Behalten Sie das alte Datenverzeichnis, bis die Hashes übereinstimmen. Alarme des alten Members bleiben, bis Sie sie aufheben.</translation>
-    </message>
-    <message>
         <source>The cluster has no leader.</source>
         <translation>Der Cluster hat keinen Leader.</translation>
     </message>
@@ -31366,6 +31696,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The steps are always in the order in which they run.</source>
         <translation>Die Schritte stehen immer in der Reihenfolge, in der sie ausgeführt werden.</translation>
+    </message>
+    <message>
+        <source>The new member votes. Keep the old data directory, which may have keys that the others lack. Alarms of the old member stay until you disarm them.</source>
+        <translation>Der neue Member stimmt mit ab. Behalten Sie das alte Datenverzeichnis, denn es kann Schlüssel enthalten, die den anderen fehlen. Alarme des alten Members bleiben, bis Sie sie aufheben.</translation>
     </message>
 </context>
 <context>
@@ -31919,6 +32253,45 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>WAL requests</source>
         <translation>WAL-Anfragen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RequestsPane</name>
+    <message>
+        <source>by member, including this tab&apos;s own</source>
+        <translation>nach Member, samt denen dieses Tabs</translation>
+    </message>
+    <message>
+        <source>Requests a second</source>
+        <translation>Anfragen pro Sekunde</translation>
+    </message>
+    <message>
+        <source>No metrics from %1. If etcd serves them at another address, use Set Metrics URLs…</source>
+        <translation>Keine Metriken von %1. Falls etcd sie unter einer anderen Adresse anbietet, wählen Sie „Metrik-URLs festlegen…“</translation>
+    </message>
+    <message>
+        <source>The watchers and bytes of the v2 API are not counted.</source>
+        <translation>Die Watcher und Bytes der v2-API werden nicht gezählt.</translation>
+    </message>
+    <message>
+        <source>Method</source>
+        <translation>Methode</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Slow watchers</source>
+        <translation>Langsame Watcher</translation>
+    </message>
+    <message>
+        <source>Watchers</source>
+        <translation>Watcher</translation>
+    </message>
+    <message>
+        <source>Sent to clients</source>
+        <translation>An Clients gesendet</translation>
     </message>
 </context>
 <context>
@@ -38162,6 +38535,84 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::VerdictBar</name>
+    <message>
+        <source>The only member is up.</source>
+        <translation>Der einzige Member läuft.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n voting member(s) up.</source>
+        <translation>
+            <numerusform>%1 von %n Voter läuft.</numerusform>
+            <numerusform>%1 von %n Votern laufen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 voting members are up, and %n may fail.</source>
+        <translation>
+            <numerusform>%1 von %2 Votern laufen, und %n darf ausfallen.</numerusform>
+            <numerusform>%1 von %2 Votern laufen, und %n dürfen ausfallen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 members are up, and %n may fail.</source>
+        <translation>
+            <numerusform>%1 von %2 Membern laufen, und %n darf ausfallen.</numerusform>
+            <numerusform>%1 von %2 Membern laufen, und %n dürfen ausfallen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n check(s) passed</source>
+        <translation>
+            <numerusform>%n Prüfung bestanden</numerusform>
+            <numerusform>%n Prüfungen bestanden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <comment>a number of checks</comment>
+        <translation>%1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 incomplete</source>
+        <comment>a number of checks</comment>
+        <translation>%1 unvollständig</translation>
+    </message>
+    <message>
+        <source>%1 not run</source>
+        <comment>a number of checks</comment>
+        <translation>%1 nicht ausgeführt</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <comment>a sentence</comment>
+        <translation>%1.</translation>
+    </message>
+    <message>
+        <source>Checked %1</source>
+        <comment>2 s ago</comment>
+        <translation>Geprüft %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n Problem</numerusform>
+            <numerusform>%n Probleme</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n note(s)</source>
+        <translation>
+            <numerusform>%n Hinweis</numerusform>
+            <numerusform>%n Hinweise</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::WatchSheet</name>
     <message>
         <source>Ke&amp;y</source>
@@ -38456,6 +38907,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The query has a secret, so this watch is not restored at the next start.</source>
         <translation>Die Abfrage enthält ein Secret. Diese Beobachtung wird deshalb beim nächsten Start nicht wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>This search cannot be extended. Clear it, and then hide the key.</source>
+        <translation>Diese Suche lässt sich nicht erweitern. Leeren Sie sie und blenden Sie dann den Schlüssel aus.</translation>
+    </message>
+    <message>
+        <source>Hi&amp;de This Key</source>
+        <translation>&amp;Diesen Schlüssel ausblenden</translation>
     </message>
 </context>
 <context>

@@ -1716,16 +1716,6 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::HealthPane</name>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n problem</numerusform>
-            <numerusform>%n problems</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::HistoryList</name>
     <message numerus="yes">
         <source>%Ln key(s) changed at once</source>
@@ -2511,6 +2501,51 @@
         <translation>
             <numerusform>%Ln edit was not staged. Open %1 to see why.</numerusform>
             <numerusform>%Ln edits were not staged. Open %1 to see why.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::VerdictBar</name>
+    <message numerus="yes">
+        <source>%1 of %n voting member(s) up.</source>
+        <translation>
+            <numerusform>%1 of %n voting member is up.</numerusform>
+            <numerusform>%1 of %n voting members are up.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 voting members are up, and %n may fail.</source>
+        <translation>
+            <numerusform>%1 of %2 voting members are up, and %n may fail.</numerusform>
+            <numerusform>%1 of %2 voting members are up, and %n may fail.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 members are up, and %n may fail.</source>
+        <translation>
+            <numerusform>%1 of %2 members are up, and %n may fail.</numerusform>
+            <numerusform>%1 of %2 members are up, and %n may fail.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n check(s) passed</source>
+        <translation>
+            <numerusform>%n check passed</numerusform>
+            <numerusform>%n checks passed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n problem</numerusform>
+            <numerusform>%n problems</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n note(s)</source>
+        <translation>
+            <numerusform>%n note</numerusform>
+            <numerusform>%n notes</numerusform>
         </translation>
     </message>
 </context>

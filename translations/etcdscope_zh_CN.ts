@@ -1402,14 +1402,6 @@ Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or 
 <context>
     <name>ClusterMap</name>
     <message>
-        <source>Not started</source>
-        <translation>未启动</translation>
-    </message>
-    <message>
-        <source>%1 was never started.</source>
-        <translation>%1 从未启动。</translation>
-    </message>
-    <message>
         <source>Unreachable</source>
         <translation>无法访问</translation>
     </message>
@@ -1522,6 +1514,22 @@ Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or 
     <message>
         <source>The disk of %1 seems to hang.</source>
         <translation>%1 的磁盘似乎卡住了。</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>已停滞</translation>
+    </message>
+    <message>
+        <source>%1 stores no new entries.</source>
+        <translation>%1 不再存储新条目。</translation>
+    </message>
+    <message>
+        <source>Not joined</source>
+        <translation>未加入</translation>
+    </message>
+    <message>
+        <source>%1 was added but has not joined.</source>
+        <translation>%1 已添加，但尚未加入。</translation>
     </message>
 </context>
 <context>
@@ -3025,6 +3033,46 @@ Try &apos;%1 --help&apos;.
         <source>Keys that were being written can differ in a healthy cluster.</source>
         <translation>正在写入的键即使没有故障也可能不同。</translation>
     </message>
+    <message>
+        <source>No majority of the members is known to have the same keys. Save a snapshot of each before you repair anything.</source>
+        <translation>未能确认多数成员拥有相同的键。修复之前，请先为每个成员保存快照。</translation>
+    </message>
+</context>
+<context>
+    <name>DivergenceText</name>
+    <message>
+        <source>%1: revision %2, %3.</source>
+        <comment>m1, 6, 5 keys</comment>
+        <translation>%1：修订版本 %2，%3。</translation>
+    </message>
+    <message>
+        <source>%1: revision %2.</source>
+        <translation>%1：修订版本 %2。</translation>
+    </message>
+    <message>
+        <source>The members&apos; data is being compared.</source>
+        <translation>正在比较各成员的数据。</translation>
+    </message>
+    <message>
+        <source>A CORRUPT alarm does not prove which member is wrong. Use Compare Hashes first.</source>
+        <translation>CORRUPT 告警不能证明哪个成员有误。请先比较哈希。</translation>
+    </message>
+    <message>
+        <source>No majority of the members has the same data, so this could lose the only complete copy. Save a snapshot of each member, then restore the cluster from the best one.</source>
+        <translation>没有多数成员拥有相同的数据，此操作可能丢失唯一完整的副本。请为每个成员保存快照，再用最好的一份恢复集群。</translation>
+    </message>
+    <message>
+        <source>A new member would copy the leader&apos;s data, which differs from the majority. Move the leader first.</source>
+        <translation>新成员会复制 Leader 的数据，而这些数据与多数成员不一致。请先转移 Leader。</translation>
+    </message>
+    <message>
+        <source>This member has the data of the majority. Replace %1 first.</source>
+        <translation>此成员的数据与多数成员一致。请先替换 %1。</translation>
+    </message>
+    <message>
+        <source>%1 may have keys that the others lack. Save a snapshot of it first.</source>
+        <translation>%1 可能有其他成员缺少的键。请先保存它的快照。</translation>
+    </message>
 </context>
 <context>
     <name>DriveRights</name>
@@ -3532,10 +3580,6 @@ Try &apos;%1 --help&apos;.
         <translation>请添加其他成员的地址，或提升此成员。Etcdscope 会自动重连。</translation>
     </message>
     <message>
-        <source>Replace the member named on the Cluster page, then disarm the alarm.</source>
-        <translation>请替换“集群”页面指出的成员，然后解除告警。</translation>
-    </message>
-    <message>
         <source>Watch events are being buffered, usually by a proxy. For nginx, set “proxy_buffering off;”.</source>
         <translation>监听事件被缓冲，通常是代理所致。nginx 请设置“proxy_buffering off;”。</translation>
     </message>
@@ -3615,6 +3659,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Connect to a name in the certificate, or set the server name under Security.</source>
         <translation>请用证书中的名称连接，或在“安全”中设置服务器名称。</translation>
+    </message>
+    <message>
+        <source>Follow the steps on the Cluster page, then disarm the alarm.</source>
+        <translation>请按“集群”页面上的步骤操作，然后解除告警。</translation>
     </message>
 </context>
 <context>
@@ -4006,10 +4054,6 @@ Try &apos;%1 --help&apos;.
         <translation>%1 已从其集群中移除</translation>
     </message>
     <message>
-        <source>It cannot rejoin with its old data. Add it again with etcdctl member add, and start it with an empty data directory and --initial-cluster-state=existing.</source>
-        <translation>该成员无法用旧数据重新加入。请用 etcdctl member add 重新添加，并使用空的数据目录和 --initial-cluster-state=existing 启动。</translation>
-    </message>
-    <message>
         <source>A peer of %1 belongs to another cluster</source>
         <translation>%1 的一个 Peer 属于另一个集群</translation>
     </message>
@@ -4080,6 +4124,78 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>You revoked the lease of %1</source>
         <translation>你吊销了 %1的租约</translation>
+    </message>
+    <message>
+        <source>It cannot rejoin with its old data. If another member starts with --force-new-cluster, remove that flag first. Then add this member again with etcdctl member add, and start it with an empty data directory and --initial-cluster-state=existing.</source>
+        <translation>它无法使用旧数据重新加入。如果其他成员启动时带有 --force-new-cluster，请先删除该参数。然后用 etcdctl member add 重新添加此成员，并使用空数据目录和 --initial-cluster-state=existing 启动它。</translation>
+    </message>
+    <message>
+        <source>%1 was started with --force-new-cluster</source>
+        <translation>%1 启动时使用了 --force-new-cluster</translation>
+    </message>
+    <message>
+        <source>Each such start removes all other members. First remove the flag, or ETCD_FORCE_NEW_CLUSTER, from its unit file, manifest or configuration file. Only then add the other members again.</source>
+        <translation>每次这样启动都会移除所有其他成员。请先从其 unit 文件、清单或配置文件中删除该参数或 ETCD_FORCE_NEW_CLUSTER，然后再重新添加其他成员。</translation>
+    </message>
+    <message>
+        <source>The cluster of %1 refused writes for lack of space</source>
+        <translation>%1 所在的集群因空间不足拒绝了写入</translation>
+    </message>
+    <message>
+        <source>If etcdctl alarm list still shows NOSPACE, compact the history, defragment each member, and then run etcdctl alarm disarm.</source>
+        <translation>如果 etcdctl alarm list 仍显示 NOSPACE，请压缩历史，对每个成员进行碎片整理，然后运行 etcdctl alarm disarm。</translation>
+    </message>
+    <message>
+        <source>The cluster of %1 refused writes because of a CORRUPT alarm</source>
+        <translation>%1 所在的集群因 CORRUPT 告警拒绝了写入</translation>
+    </message>
+    <message>
+        <source>%1 found that the members have different data</source>
+        <translation>%1 发现各成员的数据不一致</translation>
+    </message>
+    <message>
+        <source>The log does not show whose data is right. Save a snapshot of each member before you replace any, and run etcdscope report --compare-hashes.</source>
+        <translation>日志无法表明谁的数据正确。替换任何成员之前，请先保存每个成员的快照，并运行 etcdscope report --compare-hashes。</translation>
+    </message>
+    <message>
+        <source>%1 had no leader</source>
+        <translation>%1 没有 Leader</translation>
+    </message>
+    <message>
+        <source>It kept starting elections and could not serve writes. Check that a majority of the members is running, and that they reach each other.</source>
+        <translation>它反复发起选举，无法处理写入。请检查多数成员是否在运行，以及它们能否互相连通。</translation>
+    </message>
+    <message>
+        <source>%1 could not reach one or more peers</source>
+        <translation>%1 无法连接一个或多个 Peer</translation>
+    </message>
+    <message>
+        <source>Check that they are running, then their peer URLs and the network.</source>
+        <translation>请先检查它们是否在运行，再检查其 Peer URL 和网络。</translation>
+    </message>
+    <message>
+        <source>Linearizable reads timed out on %1</source>
+        <translation>%1 上的线性一致读超时</translation>
+    </message>
+    <message>
+        <source>Check that it has a leader, that no member&apos;s disk hangs, and the network between the members.</source>
+        <translation>请检查它是否有 Leader、是否有成员的磁盘卡住，以及成员之间的网络。</translation>
+    </message>
+    <message>
+        <source>%1 sent its heartbeats late</source>
+        <translation>%1 的心跳发送延迟</translation>
+    </message>
+    <message>
+        <source>Check its disk and its CPU.</source>
+        <translation>请检查其磁盘和 CPU。</translation>
+    </message>
+    <message>
+        <source>%1 kept restarting without a clean stop</source>
+        <translation>%1 未正常停止就反复重启</translation>
+    </message>
+    <message>
+        <source>Check its fatal errors, its memory limit and its liveness probe.</source>
+        <translation>请检查其致命错误、内存限制和存活探针。</translation>
     </message>
 </context>
 <context>
@@ -4295,10 +4411,6 @@ Try &apos;%1 --help&apos;.
         <translation>数据损坏</translation>
     </message>
     <message>
-        <source>The members&apos; data differed. Find the member that is wrong, remove it and add it again, and only then disarm the alarm.</source>
-        <translation>各成员的数据不一致。请找出有误的成员，将其移除后重新添加，之后再解除告警。</translation>
-    </message>
-    <message>
         <source>The WAL of %1 cannot be read.</source>
         <translation>无法读取 %1 的 WAL。</translation>
     </message>
@@ -4465,6 +4577,14 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>If the member runs on this disk, free space or enlarge the volume. Do not delete files in “wal” or “snap”.</source>
         <translation>如果该成员在此磁盘上运行，请释放空间或扩大卷。不要删除“wal”或“snap”中的文件。</translation>
+    </message>
+    <message>
+        <source>If nobody removed it, first make sure that no member starts with --force-new-cluster.</source>
+        <translation>如果没有人移除它，请先确认没有成员带 --force-new-cluster 启动。</translation>
+    </message>
+    <message>
+        <source>The members&apos; data differed. Save a snapshot of each. Replace a member only if a majority agrees against it, and only then disarm the alarm.</source>
+        <translation>各成员的数据曾不一致。请为每个成员保存快照。仅当多数成员彼此一致且与某成员不同时才替换该成员，之后再解除告警。</translation>
     </message>
 </context>
 <context>
@@ -4712,14 +4832,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
         <translation>再有一个成员故障就会失去法定人数。</translation>
     </message>
     <message>
-        <source>The members have different data.</source>
-        <translation>各成员的数据不一致。</translation>
-    </message>
-    <message>
-        <source>Their hashes differ at revision %1. The page of each member shows its hash. Replace the member that differs from the others.</source>
-        <translation>它们在修订版本 %1 的哈希不同。各成员的页面上有其哈希。请替换与其他成员不一致的那个。</translation>
-    </message>
-    <message>
         <source>It changed %1 times in 15 minutes, and writes stall each time. Check the disks and the network between the members.</source>
         <translation>15 分钟内切换了 %1 次，每次写入都会停顿。请检查磁盘和成员之间的网络。</translation>
     </message>
@@ -4776,10 +4888,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
         <translation>达到配额后 etcd 会拒绝新数据。请先压缩（会丢弃所有更早的修订版本），再做碎片整理。</translation>
     </message>
     <message>
-        <source>The cluster refuses writes. Remove this member, add it again with an empty data directory, and disarm the alarm.</source>
-        <translation>集群拒绝写入。请移除此成员，用空的数据目录重新添加，然后解除告警。</translation>
-    </message>
-    <message>
         <source>The cluster refuses writes. That member is gone, so disarm the alarm.</source>
         <translation>集群拒绝写入。该成员已不在集群中，请解除告警。</translation>
     </message>
@@ -4802,14 +4910,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
     <message>
         <source>Both advertise %1. Give each an address of its own.</source>
         <translation>两者都通告 %1。请为它们分配不同的地址。</translation>
-    </message>
-    <message>
-        <source>%1 was added but never started.</source>
-        <translation>%1 已添加，但从未启动。</translation>
-    </message>
-    <message>
-        <source>Start it with the command on its page, or remove it.</source>
-        <translation>请用其页面上的命令启动它，或将其移除。</translation>
     </message>
     <message>
         <source>It refuses Maintenance.Status. %1</source>
@@ -4908,20 +5008,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
         <translation>%1 的大小为 %2。etcd 默认拒绝超过 1.5 MiB 的请求。请拆分该值，或调高 --max-request-bytes。</translation>
     </message>
     <message>
-        <source>Their hashes differ at revision %1. Replace the member that differs from the others.</source>
-        <translation>它们在修订版本 %1 的哈希不同。请替换与其他成员不一致的成员。</translation>
-    </message>
-    <message>
         <source>The cluster does not accept the login.</source>
         <translation>集群不接受此登录。</translation>
     </message>
     <message>
         <source>The server refuses Cluster.MemberList, so only the endpoints of this connection are known. %1</source>
         <translation>服务器拒绝 Cluster.MemberList，因此只知道此连接的端点。%1</translation>
-    </message>
-    <message>
-        <source>Start it, or remove it.</source>
-        <translation>请启动它，或将其移除。</translation>
     </message>
     <message>
         <source>Find Differing Keys…</source>
@@ -5098,10 +5190,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
         <translation>%1 上没有此集群的成员响应。</translation>
     </message>
     <message>
-        <source>If its member was removed, also remove the endpoint from your connections and clients. After --force-new-cluster, do not start the former members with their old data.</source>
-        <translation>如果该成员已被移除，请同时从连接和客户端中移除此端点。使用 --force-new-cluster 后，不要用旧数据启动原来的成员。</translation>
-    </message>
-    <message>
         <source>The certificate of %1 is not valid yet.</source>
         <translation>%1 的证书尚未生效。</translation>
     </message>
@@ -5112,10 +5200,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
     <message>
         <source>Clients cannot connect to it. Renew the certificate, or check the clocks.</source>
         <translation>客户端无法连接。请更新证书或检查时钟。</translation>
-    </message>
-    <message>
-        <source>Its revision %1 at applied index %2 does not match theirs. Find the differing keys, then replace the member that is wrong.</source>
-        <translation>它在已应用索引 %2 处的修订版本 %1 与其他成员不符。请查找不同的键，然后替换出错的成员。</translation>
     </message>
     <message>
         <source>%1 is cut off from the leader.</source>
@@ -5148,10 +5232,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
     <message>
         <source>Compare “etcdctl member list” on each endpoint before you change any member.</source>
         <translation>更改任何成员之前，请比较各端点上“etcdctl member list”的结果。</translation>
-    </message>
-    <message>
-        <source>Save a snapshot of both sides, because each may have writes that the other lacks. Then stop the member that has split off. While the others have a quorum, remove it there, and add it again with an empty data directory.</source>
-        <translation>请为双方各保存一份快照，因为每一方都可能有对方缺少的写入。然后停止分裂出去的成员。在其余成员仍有法定人数时，从中移除该成员，再用空的数据目录重新添加。</translation>
     </message>
     <message>
         <source>A leader that stalls and is replaced can revoke leases that are still renewed, which deletes their keys.</source>
@@ -5310,10 +5390,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
         <translation>已触发 CORRUPT 告警。</translation>
     </message>
     <message>
-        <source>The cluster refuses writes. A user with the root role can see which member must be replaced.</source>
-        <translation>集群拒绝写入。具有 root 角色的用户可以看到需要替换哪个成员。</translation>
-    </message>
-    <message>
         <source>%1 has raised a CORRUPT alarm.</source>
         <translation>%1 触发了 CORRUPT 告警。</translation>
     </message>
@@ -5446,10 +5522,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
         <translation>其他成员仍与它保持连接，因此它在运行。请检查到它的网络及其客户端端口。</translation>
     </message>
     <message>
-        <source>Its peers have lost it too. Check its process and its log. If it is permanently lost, remove it before you add another.</source>
-        <translation>其他成员也与它失去了连接。请检查其进程和日志。如果它已永久丢失，请先将其移除再添加新成员。</translation>
-    </message>
-    <message>
         <source>Check its process, its log, and the network between you.</source>
         <translation>请检查其进程、日志以及到它的网络。</translation>
     </message>
@@ -5569,10 +5641,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
     <message>
         <source>Data differs</source>
         <translation>数据不一致</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>未启动</translation>
     </message>
     <message>
         <source>the quorum is at risk</source>
@@ -5752,16 +5820,8 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
         <translation>%1 的 Peer 证书已过期。</translation>
     </message>
     <message>
-        <source>It was valid until %1. The member runs, but its peers refuse it, so it serves no clients. Renew the certificate and restart the member. Keep its data.</source>
-        <translation>其有效期至 %1。该成员仍在运行，但被其他成员拒绝，因此无法为客户端提供服务。请续期证书并重启该成员，保留其数据。</translation>
-    </message>
-    <message>
         <source>Its peers are still connected to it. It may be frozen, overloaded or out of open files, or the network between you may be down.</source>
         <translation>其他成员仍与它保持连接。它可能已卡死、过载或达到打开文件数上限，也可能是到它的网络中断。</translation>
-    </message>
-    <message>
-        <source>It has no connection to %1 either. It is down, or the network between them is. Check its process and its log. If it is permanently lost, remove it before you add another.</source>
-        <translation>它与 %1 也没有连接。可能是它已宕机，也可能是它们之间的网络中断。请检查其进程和日志。如果它已永久丢失，请先移除它，再添加其他成员。</translation>
     </message>
     <message>
         <source>The file fills %1 of the quota, which also counts unused space.</source>
@@ -5897,10 +5957,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
         <translation>磁盘卡住</translation>
     </message>
     <message>
-        <source>The disk of %1 seems to hang.</source>
-        <translation>%1 的磁盘似乎卡住了。</translation>
-    </message>
-    <message>
         <source>It writes nothing more to its WAL, so it does not vote, and its status is outdated. Check the volume of its WAL. Do not stop or remove another member meanwhile.</source>
         <translation>它不再写入 WAL，因此不参与投票，其状态也已过时。请检查其 WAL 所在的卷。在此期间不要停止或移除其他成员。</translation>
     </message>
@@ -5947,6 +6003,134 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
     <message>
         <source>Clock drift</source>
         <translation>时钟偏差</translation>
+    </message>
+    <message>
+        <source>Save a snapshot of both sides, because each may have writes that the other lacks. Then stop the member that has split off, and remove --force-new-cluster from its settings. While the others have a quorum, remove it there, and add it again with an empty data directory.</source>
+        <translation>请为两边各保存一份快照，因为每一边都可能有另一边缺少的写入。然后停止分裂出去的成员，并从其设置中删除 --force-new-cluster。在其他成员满足法定人数时，在那边移除它，再以空数据目录重新添加。</translation>
+    </message>
+    <message>
+        <source>Not joined</source>
+        <translation>未加入</translation>
+    </message>
+    <message>
+        <source>Renew the peer certificate of %1, then start the member. Keep its data.</source>
+        <translation>请更新 %1 的 Peer 证书，然后启动该成员。请保留其数据。</translation>
+    </message>
+    <message>
+        <source>It was valid until %1, so its peers refuse it.</source>
+        <translation>它的有效期至 %1，因此被其他成员拒绝。</translation>
+    </message>
+    <message>
+        <source>Its peers have lost it too. Check its process and its log.</source>
+        <translation>其他成员也与它失去了连接。请检查其进程和日志。</translation>
+    </message>
+    <message>
+        <source>It has no connection to %1 either. It is down, or the network between them is. Check its process and its log.</source>
+        <translation>它与 %1 也没有连接。它已停止，或它们之间的网络已中断。请检查其进程和日志。</translation>
+    </message>
+    <message>
+        <source>If it is permanently lost, remove it before you add another.</source>
+        <translation>如果它已永久丢失，请先移除它，再添加其他成员。</translation>
+    </message>
+    <message>
+        <source>It answers, but does not help to commit writes. Check whether its link to the leader drops large packets (MTU), whether it is receiving a snapshot, and its disk. Do not stop or remove another member meanwhile.</source>
+        <translation>它有响应，但不参与提交写入。请检查它与 Leader 之间的链路是否丢弃大数据包（MTU）、它是否正在接收快照，以及它的磁盘。在此期间不要停止或移除其他成员。</translation>
+    </message>
+    <message>
+        <source>The members&apos; clocks differ by about %1.</source>
+        <translation>各成员的时钟相差约 %1。</translation>
+    </message>
+    <message>
+        <source>%1 agrees with this computer, and the others do not. Check the time source of every member.</source>
+        <translation>%1 与这台计算机一致，其他成员则不一致。请检查每个成员的时间源。</translation>
+    </message>
+    <message>
+        <source>Their hashes differ at revision %1.</source>
+        <translation>它们在修订版本 %1 的哈希不同。</translation>
+    </message>
+    <message>
+        <source>No two members are known to have the same data.</source>
+        <translation>未能确认任何两个成员拥有相同的数据。</translation>
+    </message>
+    <message>
+        <source>No majority of the members has the same data.</source>
+        <translation>没有多数成员拥有相同的数据。</translation>
+    </message>
+    <message>
+        <source>Save a snapshot of each member first, and replace none. Then find the differing keys, and restore the cluster from the best snapshot.</source>
+        <translation>请先为每个成员保存快照，不要替换任何成员。然后查找不一致的键，并用最好的快照恢复集群。</translation>
+    </message>
+    <message>
+        <source>Save a snapshot of it first, and find the differing keys. If the majority is right, replace this member. Otherwise restore the cluster from that snapshot, after you have saved one of another member too.</source>
+        <translation>请先保存它的快照，并查找不一致的键。如果多数成员是对的，请替换此成员。否则，请再保存另一个成员的快照，然后用它的快照恢复集群。</translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes. A user with the root role can compare the members&apos; data.</source>
+        <translation>集群拒绝写入。拥有 root 角色的用户可以比较各成员的数据。</translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes. The alarm does not prove which member is wrong. Compare the hashes, and save a snapshot of a member before you replace it. Then disarm the alarm.</source>
+        <translation>集群拒绝写入。该告警不能证明哪个成员有误。请比较哈希，并在替换成员之前保存它的快照。然后解除告警。</translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes. Save a snapshot, then check its keys or restore a backup, and disarm the alarm.</source>
+        <translation>集群拒绝写入。请保存快照，然后检查其中的键或从备份恢复，再解除告警。</translation>
+    </message>
+    <message>
+        <source>The peer certificate of %1</source>
+        <translation>%1 的 Peer 证书</translation>
+    </message>
+    <message>
+        <source>Open links keep working, but from then on a member that restarts cannot rejoin. Renew the files before you restart any member.</source>
+        <translation>已建立的连接仍可使用，但此后重启的成员无法重新加入。请在重启任何成员之前更新这些文件。</translation>
+    </message>
+    <message>
+        <source>Writes fail</source>
+        <translation>写入失败</translation>
+    </message>
+    <message>
+        <source>The cluster cannot commit writes.</source>
+        <translation>集群无法提交写入。</translation>
+    </message>
+    <message>
+        <source>Too few members store new entries. Check their processes, their disks, and whether the links between them pass large packets.</source>
+        <translation>存储新条目的成员太少。请检查它们的进程、磁盘，以及它们之间的链路能否传输大数据包。</translation>
+    </message>
+    <message>
+        <source>Peer certificate</source>
+        <translation>Peer 证书</translation>
+    </message>
+    <message>
+        <source>Members dropped</source>
+        <translation>成员被移除</translation>
+    </message>
+    <message>
+        <source>%1 has restarted, and all other members were removed.</source>
+        <translation>%1 已重启，其他所有成员均被移除。</translation>
+    </message>
+    <message>
+        <source>Each start with --force-new-cluster does that. Make sure that this flag is gone from its settings before you add members again. Keep the others&apos; data directories, which may have newer writes.</source>
+        <translation>每次带 --force-new-cluster 启动都会如此。重新添加成员之前，请确认其设置中已没有此参数。请保留其他成员的数据目录，其中可能有更新的写入。</translation>
+    </message>
+    <message>
+        <source>If you removed its member, also remove the endpoint from your connections and clients. Otherwise check the remaining members for --force-new-cluster, which removes the others at every start. Remove that flag before you add a member, and keep the old data directories.</source>
+        <translation>如果是你移除了它的成员，请同时从连接和客户端中删除该端点。否则，请检查剩余成员是否带有 --force-new-cluster，它会在每次启动时移除其他成员。添加成员之前请删除此参数，并保留旧的数据目录。</translation>
+    </message>
+    <message>
+        <source>%1 was added but has not joined.</source>
+        <translation>%1 已添加，但尚未加入。</translation>
+    </message>
+    <message>
+        <source>Check that it runs, and that its peers can reach it. Started without --initial-cluster-state=existing, it forms a cluster of its own. Save a snapshot of that before you empty its data directory.</source>
+        <translation>请检查它是否在运行，以及其他成员能否访问它。如果启动时没有 --initial-cluster-state=existing，它会自成一个集群。清空其数据目录之前，请先保存该集群的快照。</translation>
+    </message>
+    <message>
+        <source>A member advertises %1.</source>
+        <translation>有成员公布了 %1。</translation>
+    </message>
+    <message>
+        <source>Clients and peers that use the member list cannot connect there. Advertise an address that they can reach, and use this one only to listen on.</source>
+        <translation>使用成员列表的客户端和其他成员无法连接该地址。请公布一个它们能访问的地址，此地址仅用于监听。</translation>
     </message>
 </context>
 <context>
@@ -6536,8 +6720,8 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error or if the
         <translation>与其他成员一致</translation>
     </message>
     <message>
-        <source>Its disk hangs</source>
-        <translation>其磁盘卡住</translation>
+        <source>Differs from other members</source>
+        <translation>与其他成员不一致</translation>
     </message>
 </context>
 <context>
@@ -8841,6 +9025,38 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>This member may already be missing from the quorum.</source>
         <translation>此成员可能已不计入法定人数。</translation>
     </message>
+    <message>
+        <source>Stalled</source>
+        <translation>已停滞</translation>
+    </message>
+    <message>
+        <source>The disk of %1 seems to hang.</source>
+        <translation>%1 的磁盘似乎卡住了。</translation>
+    </message>
+    <message>
+        <source>%1 stores no new entries.</source>
+        <translation>%1 不再存储新条目。</translation>
+    </message>
+    <message>
+        <source>Data differs</source>
+        <translation>数据不一致</translation>
+    </message>
+    <message>
+        <source>Cannot rejoin</source>
+        <translation>无法重新加入</translation>
+    </message>
+    <message>
+        <source>May not rejoin</source>
+        <translation>可能无法重新加入</translation>
+    </message>
+    <message>
+        <source>The peer certificate of %1 has expired.</source>
+        <translation>%1 的 Peer 证书已过期。</translation>
+    </message>
+    <message>
+        <source>Peer certificate expires</source>
+        <translation>Peer 证书到期时间</translation>
+    </message>
 </context>
 <context>
     <name>Menus</name>
@@ -10465,10 +10681,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>将失去法定人数</translation>
     </message>
     <message>
-        <source>The disk of %1 seems to hang, so it does not vote. etcd does not notice that, and may accept a change that stops the cluster.</source>
-        <translation>%1 的磁盘似乎卡住了，因此它不参与投票。etcd 察觉不到这一点，可能会接受导致集群停止的变更。</translation>
-    </message>
-    <message>
         <source>Unreachable: %1. To protect quorum, the cluster may reject this change. Start the missing members first, or remove them if they are permanently lost.</source>
         <translation>无法访问：%1。为保护法定人数，集群可能拒绝此变更。请先启动缺失的成员；如果它已永久丢失，请先将其移除。</translation>
     </message>
@@ -10479,6 +10691,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>%1 One failure would lose the quorum.</source>
         <translation>%1只要一个成员故障，就会失去法定人数。</translation>
+    </message>
+    <message>
+        <source>etcd does not notice that, and may accept a change that stops the cluster.</source>
+        <translation>etcd 不会察觉这一点，可能会接受导致集群停止的变更。</translation>
     </message>
 </context>
 <context>
@@ -10952,6 +11168,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>The clock of %1 is %2 behind its peers.</source>
         <translation>%1 的时钟比其他成员慢 %2。</translation>
     </message>
+    <message>
+        <source>The log shows that this has ended.</source>
+        <translation>日志表明此问题已结束。</translation>
+    </message>
 </context>
 <context>
     <name>ReportHtmlText</name>
@@ -11143,10 +11363,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>本机无法访问</translation>
     </message>
     <message>
-        <source>never started</source>
-        <translation>从未启动</translation>
-    </message>
-    <message>
         <source>does not answer</source>
         <translation>无响应</translation>
     </message>
@@ -11257,6 +11473,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>If it stops</source>
         <translation>若停止</translation>
+    </message>
+    <message>
+        <source>has not joined</source>
+        <translation>尚未加入</translation>
     </message>
 </context>
 <context>
@@ -13922,10 +14142,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 after an 
         <translation>请添加每个幸存成员的数据目录。</translation>
     </message>
     <message>
-        <source>These members have diverged and applied different requests. Choose by their keys.</source>
-        <translation>这些成员已分叉，应用了不同的请求。请根据它们的键来选择。</translation>
-    </message>
-    <message>
         <source>None of these can run alone. Open the newest in a tab, and use “Save as Snapshot…”.</source>
         <translation>它们都无法单独继续运行。请在标签页中打开最新的一个，并使用“另存为快照…”。</translation>
     </message>
@@ -13996,6 +14212,10 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 after an 
     <message>
         <source>Range deletion requested</source>
         <translation>已请求范围删除</translation>
+    </message>
+    <message>
+        <source>These members have diverged and applied different requests. Keep a snapshot or the data directory of each, then choose by their keys.</source>
+        <translation>这些成员已出现分歧，应用了不同的请求。请保留每个成员的快照或数据目录，再根据它们的键进行选择。</translation>
     </message>
 </context>
 <context>
@@ -16504,6 +16724,10 @@ TLS：%3
         <source>Filter by name</source>
         <translation>按名称筛选</translation>
     </message>
+    <message>
+        <source>Anyone who can connect has full access to the v2 keys. Switch to v2 and enable authentication there too.</source>
+        <translation>任何能连接的人都可以完全访问 v2 键。请切换到 v2，并在那里也启用认证。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AccountPage</name>
@@ -17692,6 +17916,105 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::BusyKeysPane</name>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Writes/s</source>
+        <translation>写入/秒</translation>
+    </message>
+    <message>
+        <source>Share</source>
+        <translation>占比</translation>
+    </message>
+    <message>
+        <source>Same value</source>
+        <translation>值未变</translation>
+    </message>
+    <message>
+        <source>Written</source>
+        <translation>写入量</translation>
+    </message>
+    <message>
+        <source>Busiest keys</source>
+        <translation>最繁忙的键</translation>
+    </message>
+    <message>
+        <source>etcd does not tell which keys are read.</source>
+        <translation>etcd 不会告知哪些键被读取。</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>打开键</translation>
+    </message>
+    <message>
+        <source>%1 writes a second, over the last %2</source>
+        <translation>最近 %2 内每秒 %1 次写入</translation>
+    </message>
+    <message>
+        <source>%1 writes a second, over the last minute</source>
+        <translation>最近一分钟内每秒 %1 次写入</translation>
+    </message>
+    <message>
+        <source>No writes were seen.</source>
+        <translation>未观察到写入。</translation>
+    </message>
+    <message>
+        <source>Writes are counted only with the v3 API. Use the Watch page to see them.</source>
+        <translation>仅在使用 v3 API 时统计写入。请在“监听”页面查看写入。</translation>
+    </message>
+    <message>
+        <source>This tab may read no keys, so it cannot count writes. Sign in as a user who may read them.</source>
+        <translation>此标签页无权读取任何键，因此无法统计写入。请以有读取权限的用户登录。</translation>
+    </message>
+    <message>
+        <source>Writes are counted only while this tab is live. The status line says why it is not.</source>
+        <translation>仅在此标签页为实时状态时统计写入。状态栏会说明原因。</translation>
+    </message>
+    <message>
+        <source>Only some keys are counted, because of the connection&apos;s prefixes or the user&apos;s permissions.</source>
+        <translation>由于连接的前缀或用户的权限，只统计了部分键。</translation>
+    </message>
+    <message>
+        <source>%1 of the last minute could not be counted.</source>
+        <translation>最近一分钟内有 %1 未能统计。</translation>
+    </message>
+    <message>
+        <source>Show Keys</source>
+        <translation>显示键</translation>
+    </message>
+    <message>
+        <source>No row is selected.</source>
+        <translation>未选择任何行。</translation>
+    </message>
+    <message>
+        <source>other keys</source>
+        <translation>其他键</translation>
+    </message>
+    <message>
+        <source>Puts and deletes</source>
+        <translation>写入和删除</translation>
+    </message>
+    <message>
+        <source>Unknown: the previous values were not seen, or are too long to compare.</source>
+        <translation>未知：未观察到旧值，或旧值太长而无法比较。</translation>
+    </message>
+    <message>
+        <source>%1/s</source>
+        <translation>%1/s</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CacheShelf</name>
     <message>
         <source>The timeline cannot be saved to disk. It lasts until this tab is closed.</source>
@@ -18148,17 +18471,8 @@ Not available: %2</source>
         <translation>、</translation>
     </message>
     <message>
-        <source> · </source>
-        <translation> · </translation>
-    </message>
-    <message>
         <source>values at %1</source>
         <translation>%1 时的数值</translation>
-    </message>
-    <message>
-        <source>checked %1</source>
-        <comment>2 s ago</comment>
-        <translation>检查于 %1</translation>
     </message>
     <message>
         <source>Metrics URLs</source>
@@ -18173,10 +18487,6 @@ Not available: %2</source>
         <translation>设置指标 URL…</translation>
     </message>
     <message>
-        <source>changing members requires the root role</source>
-        <translation>变更成员需要 root 角色</translation>
-    </message>
-    <message>
         <source>There are no metrics at %1. etcd may serve them on another port.</source>
         <translation>%1 上没有指标。etcd 可能在其他端口提供指标。</translation>
     </message>
@@ -18187,10 +18497,6 @@ Not available: %2</source>
     <message>
         <source>All Charts</source>
         <translation>全部图表</translation>
-    </message>
-    <message>
-        <source>Cluster actions</source>
-        <translation>集群操作</translation>
     </message>
     <message>
         <source>Metrics URLs, such as http://10.0.0.3:2381. Enter applies, Esc cancels.</source>
@@ -18233,10 +18539,6 @@ Not available: %2</source>
     <message>
         <source>Timeline</source>
         <translation>时间线</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>成员</translation>
     </message>
     <message numerus="yes">
         <source>%n restart(s)</source>
@@ -18295,6 +18597,25 @@ Not available: %2</source>
         <translation>
             <numerusform>%n 次集群 ID 变更</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ClusterViews</name>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Traffic</source>
+        <translation>流量</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Cluster actions</source>
+        <translation>集群操作</translation>
     </message>
 </context>
 <context>
@@ -18514,6 +18835,14 @@ Not available: %2</source>
     <message>
         <source>Waiting for the members to answer.</source>
         <translation>正在等待成员响应。</translation>
+    </message>
+    <message>
+        <source>Show Tr&amp;affic</source>
+        <translation>显示流量(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Changing members requires the root role.</source>
+        <translation>更改成员需要 root 角色。</translation>
     </message>
 </context>
 <context>
@@ -22878,24 +23207,6 @@ Not available: %2</source>
         <translation>显示时间线</translation>
     </message>
     <message>
-        <source>Checks</source>
-        <translation>检查</translation>
-    </message>
-    <message>
-        <source>Notes</source>
-        <translation>说明</translation>
-    </message>
-    <message>
-        <source>Recent events</source>
-        <translation>最近事件</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n problem(s)</source>
-        <translation>
-            <numerusform>%n 个问题</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Latest: %1</source>
         <translation>最近一次：%1</translation>
     </message>
@@ -22914,10 +23225,6 @@ Not available: %2</source>
     <message>
         <source>Set Metrics URLs…</source>
         <translation>设置指标 URL…</translation>
-    </message>
-    <message>
-        <source>No health problems found</source>
-        <translation>未发现健康问题</translation>
     </message>
 </context>
 <context>
@@ -27584,10 +27891,6 @@ Not available: %2</source>
         <translation>请先在“告警”页面选择告警。</translation>
     </message>
     <message>
-        <source>A CORRUPT alarm is active, so its data may be wrong even if the checksum matches. Take the snapshot from a member without the alarm.</source>
-        <translation>已触发 CORRUPT 告警，其数据可能有误。校验和只能证明副本与源一致。请从告警未涉及的成员获取快照。</translation>
-    </message>
-    <message>
         <source>Outcome unknown: the cluster did not respond. %1</source>
         <translation>结果未知：集群未响应。%1</translation>
     </message>
@@ -27654,6 +27957,38 @@ Not available: %2</source>
     <message>
         <source>A member that was not replaced will serve wrong data.</source>
         <translation>尚未替换的成员会返回错误的数据。</translation>
+    </message>
+    <message>
+        <source>Save a snapshot of which member?</source>
+        <translation>保存哪个成员的快照？</translation>
+    </message>
+    <message>
+        <source>The members&apos; data differs, so save one of each.</source>
+        <translation>各成员的数据不一致，请为每个成员各保存一份。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be asked from here. Stop it, and copy its data directory.</source>
+        <translation>无法从这里查询 %1。请停止它并复制其数据目录。</translation>
+    </message>
+    <message>
+        <source>%1 is saved.</source>
+        <translation>%1 已保存。</translation>
+    </message>
+    <message>
+        <source>%1 is asked at %2, with this tab&apos;s credentials, if any.</source>
+        <translation>将通过 %2 查询 %1，并使用此标签页的凭据（如有）。</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable.</source>
+        <translation>%1 无法访问。</translation>
+    </message>
+    <message>
+        <source>A CORRUPT alarm is active, so its data may be wrong even if the checksum matches. Compare the hashes, and save a snapshot of each member that differs.</source>
+        <translation>存在 CORRUPT 告警，即使校验和一致，数据也可能有误。请比较哈希，并为每个不一致的成员保存快照。</translation>
+    </message>
+    <message>
+        <source>The members&apos; data differs. Save a snapshot of each before you restore one.</source>
+        <translation>各成员的数据不一致。恢复之前，请先为每个成员保存快照。</translation>
     </message>
 </context>
 <context>
@@ -28182,10 +28517,6 @@ Not available: %2</source>
         <translation>集群将失去法定人数。没有法定人数，此更改无法撤销。</translation>
     </message>
     <message>
-        <source>The disk of %1 seems to hang.</source>
-        <translation>%1 的磁盘似乎卡住了。</translation>
-    </message>
-    <message>
         <source>%1 is unreachable.</source>
         <translation>%1 无法访问。</translation>
     </message>
@@ -28196,6 +28527,10 @@ Not available: %2</source>
     <message>
         <source>A wrong URL would not affect the quorum.</source>
         <translation>即使 URL 有误，也不影响法定人数。</translation>
+    </message>
+    <message>
+        <source>Without a quorum, no member can be removed. Repair the missing members first.</source>
+        <translation>没有法定人数时无法移除成员。请先修复缺失的成员。</translation>
     </message>
 </context>
 <context>
@@ -31048,10 +31383,6 @@ Not available: %2</source>
         <translation>Learner 已加入。请在它追上 Leader 后将其提升。</translation>
     </message>
     <message>
-        <source>The new member votes. Keep the old data directory until the hashes match. Alarms of the old member stay until you disarm them.</source>
-        <translation>新成员已参与投票。请保留旧数据目录，直到哈希一致。旧成员的告警需要手动解除。</translation>
-    </message>
-    <message>
         <source>The cluster has no leader.</source>
         <translation>集群没有 Leader。</translation>
     </message>
@@ -31102,6 +31433,10 @@ Not available: %2</source>
     <message>
         <source>The steps are always in the order in which they run.</source>
         <translation>步骤始终按执行顺序排列。</translation>
+    </message>
+    <message>
+        <source>The new member votes. Keep the old data directory, which may have keys that the others lack. Alarms of the old member stay until you disarm them.</source>
+        <translation>新成员已参与投票。请保留旧数据目录，其中可能有其他成员缺少的键。旧成员的告警会保留，直到你将其解除。</translation>
     </message>
 </context>
 <context>
@@ -31647,6 +31982,45 @@ Not available: %2</source>
     <message>
         <source>WAL requests</source>
         <translation>WAL 请求</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RequestsPane</name>
+    <message>
+        <source>by member, including this tab&apos;s own</source>
+        <translation>按成员，含此标签页自身的请求</translation>
+    </message>
+    <message>
+        <source>Requests a second</source>
+        <translation>每秒请求数</translation>
+    </message>
+    <message>
+        <source>No metrics from %1. If etcd serves them at another address, use Set Metrics URLs…</source>
+        <translation>没有来自 %1 的指标。如果 etcd 在其他地址提供指标，请使用“设置指标 URL…”</translation>
+    </message>
+    <message>
+        <source>The watchers and bytes of the v2 API are not counted.</source>
+        <translation>不统计 v2 API 的监听者和字节数。</translation>
+    </message>
+    <message>
+        <source>Method</source>
+        <translation>方法</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Slow watchers</source>
+        <translation>慢监听者</translation>
+    </message>
+    <message>
+        <source>Watchers</source>
+        <translation>监听者</translation>
+    </message>
+    <message>
+        <source>Sent to clients</source>
+        <translation>发往客户端</translation>
     </message>
 </context>
 <context>
@@ -37855,6 +38229,78 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::VerdictBar</name>
+    <message>
+        <source>The only member is up.</source>
+        <translation>唯一的成员正在运行。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n voting member(s) up.</source>
+        <translation>
+            <numerusform>%n 个投票成员中有 %1 个正在运行。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 voting members are up, and %n may fail.</source>
+        <translation>
+            <numerusform>%2 个投票成员中有 %1 个正在运行，可容忍 %n 个故障。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %2 members are up, and %n may fail.</source>
+        <translation>
+            <numerusform>%2 个成员中有 %1 个正在运行，可容忍 %n 个故障。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n check(s) passed</source>
+        <translation>
+            <numerusform>%n 项检查通过</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <comment>a number of checks</comment>
+        <translation>%1 项失败</translation>
+    </message>
+    <message>
+        <source>%1 incomplete</source>
+        <comment>a number of checks</comment>
+        <translation>%1 项不完整</translation>
+    </message>
+    <message>
+        <source>%1 not run</source>
+        <comment>a number of checks</comment>
+        <translation>%1 项未运行</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <comment>a sentence</comment>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>Checked %1</source>
+        <comment>2 s ago</comment>
+        <translation>检查于 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n problem(s)</source>
+        <translation>
+            <numerusform>%n 个问题</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n note(s)</source>
+        <translation>
+            <numerusform>%n 条说明</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::WatchSheet</name>
     <message>
         <source>Ke&amp;y</source>
@@ -38148,6 +38594,14 @@ Not available: %2</source>
     <message>
         <source>The query has a secret, so this watch is not restored at the next start.</source>
         <translation>查询含有机密，因此下次启动时不会恢复此监听。</translation>
+    </message>
+    <message>
+        <source>This search cannot be extended. Clear it, and then hide the key.</source>
+        <translation>无法扩展此搜索。请先清除搜索，再隐藏该键。</translation>
+    </message>
+    <message>
+        <source>Hi&amp;de This Key</source>
+        <translation>隐藏此键(&amp;D)</translation>
     </message>
 </context>
 <context>
