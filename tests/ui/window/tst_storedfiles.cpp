@@ -144,6 +144,52 @@ private slots:
         }
     }
 
+    void theFinalBuildsOf130And140Open_data()
+    {
+        QTest::addColumn<qsizetype>("connections");
+        QTest::newRow("38554af") << qsizetype(1);
+        QTest::newRow("38554af-encrypted") << qsizetype(1);
+        QTest::newRow("effbf56") << qsizetype(2);
+        QTest::newRow("effbf56-encrypted") << qsizetype(2);
+    }
+
+    void theFinalBuildsOf130And140Open()
+    {
+        QFETCH(const qsizetype, connections);
+        const QString folder = dataPath(u"stored/"_s + QString::fromUtf8(QTest::currentDataTag()));
+        const auto filesOf = [&](const QString &kind) {
+            return QDir(folder + u"/data/"_s + kind).entryInfoList(QDir::Files);
+        };
+        QList<UnreadField> unread;
+        const auto saved = ProfileDocument::fromBytes(bytesOf(folder + u"/config/profiles.json"_s), &unread);
+        QVERIFY(saved && unread.isEmpty() && saved->entries.size() == connections);
+        QCOMPARE(filesOf(u"timelines"_s).size(), connections + 1);
+        for (const QFileInfo &file : filesOf(u"timelines"_s))
+            QVERIFY(SavedTimeline::fromBytes(bytesOf(file.filePath())));
+        QCOMPARE(filesOf(u"visits"_s).size(), connections);
+        for (const QFileInfo &file : filesOf(u"visits"_s))
+            QVERIFY(SavedVisits::fromBytes(bytesOf(file.filePath())));
+
+        WorkKeys keys;
+        const QJsonDocument item = QJsonDocument::fromJson(bytesOf(folder + u"/key.json"_s));
+        if (const auto key = WorkKey::fromText(item[u"secret"].toString()))
+            keys.add(*key);
+        QCOMPARE(filesOf(u"work"_s).size(), connections);
+        for (const QFileInfo &file : filesOf(u"work"_s)) {
+            const SavedWork work = WorkKeeper::peek(file.filePath(), &keys).value_or(SavedWork());
+            QCOMPARE(work.drafts.size(), 1);
+            if (file.fileName().startsWith(u"address-")) {
+                QVERIFY(work.staged.size() == 1 && work.runs.size() == 1);
+                QCOMPARE(work.drafts[0].value, "draft-after");
+                QCOMPARE(work.staged[0]->write.value, "staged-after");
+                QCOMPARE(work.runs[0].at(0).before.value_or(Entry()).value, "saved-before");
+            } else {
+                QCOMPARE(work.drafts[0].value, "password=\nnote=Inv3ntedM8");
+                QCOMPARE(work.masks.keys(), QByteArrayList{"/keep/masked"});
+            }
+        }
+    }
+
     void tabsAndLayout_data()
     {
         QTest::addColumn<QString>("release");
