@@ -147,7 +147,8 @@ private:
                           .end = time,
                           .slowestSeconds = line.peerId != 0 ? line.seconds : 0,
                           .words = warning.problem,
-                          .cause = line.peerId != 0 ? QByteArray() : warning.cause,
+                          .cause = line.peerId == 0 || warning.problem == "peer-certificate" ? warning.cause
+                                                                                             : QByteArray(),
                           .peerId = line.peerId});
             if (warning.level == LogLevel::Other || !LogEvents::isRoutineIfBrief(warning.problem))
                 return;

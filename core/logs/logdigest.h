@@ -54,7 +54,8 @@ struct LogEvent
     /// member, and `begin` is then the time at which that member learned of the leader.
     QString learnedBy = {};
     /// For a Panic or a Problem: see LogWarning::cause. For clock drift, the peer that is `slowestSeconds`
-    /// behind. For an unreachable peer, that peer.
+    /// behind. For any other problem of one peer, that peer, followed by the cause if its certificate is not
+    /// valid.
     QString cause = {};
     QString problem = {}; ///< the LogWarning::problem that a Problem or an AlarmRaised shows
     bool isOver = false;  ///< the logs show that `problem` has ended

@@ -272,7 +272,7 @@ private:
 bool LogEvents::isRoutineIfBrief(const QByteArray &problem)
 {
     return problem == "peer-unreachable" || problem == "no-leader" || problem == "reads-fail" ||
-           problem == "late-heartbeats";
+           problem == "late-heartbeats" || problem == "entries-time-out";
 }
 
 void LogEvents::addEnd(int writer, const QByteArray &problem, quint64 peerId, qint64 time)
@@ -335,7 +335,10 @@ void LogEvents::resolveProblems(const LogWriters &writers)
         if (!isRoutineIfBrief(problemOf(entry)))
             return false;
         // One failed probe gives up to three lines, and may be logged after the peer has returned.
-        const qint64 minLines = entry.words == "reads-fail" ? 1 : entry.words == "late-heartbeats" ? 10 : 4;
+        const qint64 minLines = entry.words == "reads-fail"        ? 1
+                                : entry.words == "no-leader"       ? 2
+                                : entry.words == "late-heartbeats" ? 10
+                                                                   : 4;
         const bool isOverOrStopped = entry.isOver || ends[keyOf(entry.writer, "running", 0)] > entry.begin;
         return entry.count < minLines || (isOverOrStopped && entry.end - entry.begin < eventGap / 2);
     });
@@ -406,23 +409,25 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
         const QByteArray problem = entry.kind == EventKind::AlarmCleared ? QByteArray() : problemOf(entry);
         const quint64 writerId = writers.idOf(entry.writer);
         const bool isLearned = entry.kind == EventKind::LeaderElected && writerId != 0 && writerId != id;
-        digest.events.push_back(
-            {.kind = entry.kind,
-             .begin = entry.begin,
-             .end = entry.end,
-             .member = hasId ? writers.nameOfId(id) : writers.nameOf(entry.writer),
-             .file = writers.fileNameOf(entry.writer),
-             .term = entry.term,
-             .count = entry.count,
-             .slowestSeconds = entry.slowestSeconds,
-             .words = QString::fromUtf8(entry.words),
-             .revision = entry.revision,
-             .bytes = entry.bytes,
-             .fileIndex = size_t(writers.fileOf(entry.writer)),
-             .learnedBy = isLearned ? writers.nameOf(entry.writer) : QString(),
-             .cause = entry.peerId != 0 ? writers.nameOfId(entry.peerId) : QString::fromUtf8(entry.cause),
-             .problem = QString::fromUtf8(problem),
-             .isOver = entry.isOver});
+        QStringList cause{entry.peerId != 0 ? writers.nameOfId(entry.peerId) : QString(),
+                          QString::fromUtf8(entry.cause)};
+        cause.removeAll(QString());
+        digest.events.push_back({.kind = entry.kind,
+                                 .begin = entry.begin,
+                                 .end = entry.end,
+                                 .member = hasId ? writers.nameOfId(id) : writers.nameOf(entry.writer),
+                                 .file = writers.fileNameOf(entry.writer),
+                                 .term = entry.term,
+                                 .count = entry.count,
+                                 .slowestSeconds = entry.slowestSeconds,
+                                 .words = QString::fromUtf8(entry.words),
+                                 .revision = entry.revision,
+                                 .bytes = entry.bytes,
+                                 .fileIndex = size_t(writers.fileOf(entry.writer)),
+                                 .learnedBy = isLearned ? writers.nameOf(entry.writer) : QString(),
+                                 .cause = cause.join(u": "),
+                                 .problem = QString::fromUtf8(problem),
+                                 .isOver = entry.isOver});
     }
 }
 

@@ -117,10 +117,14 @@ LogWarning warningOf(LogLevel level, std::string_view message, std::string_view 
         warning.problem = "data-lost";
     } else if (says("db file is flocked by another process|another etcd process is using")) {
         warning.problem = "data-locked";
+    } else if (says("walpb: crc mismatch|wal: crc mismatch")) {
+        warning.problem = "wal-damaged";
     } else if (!certificateCause.empty() && says("peer|prober|cluster response")) {
         warning.problem = "peer-certificate";
     } else if (says("prober detected unhealthy status|health check for peer|failed to reach the peer")) {
         warning.problem = "peer-unreachable";
+    } else if (detail.starts_with("failed to read ") && says(" on stream MsgApp") && says("i/o timeout")) {
+        warning.problem = "entries-time-out";
     } else if (message.starts_with("timed out waiting for read index response")) {
         warning.problem = "reads-fail";
     } else if (says("failed to send out heartbeat on time")) {
@@ -156,12 +160,15 @@ void readWarning(LogLevel level, std::string_view message, std::string_view erro
     if (!cached)
         cached = std::make_shared<const LogWarning>(warningOf(level, message, error));
     line.warning = cached;
+    std::string_view detail = error.empty() ? message : error;
     if (take(message, "the clock difference against peer "))
         readPeerProblem(message, before(after(message, "["), " "), line);
     else if (take(message, "health check for peer "))
         readPeerProblem(message, {}, line);
     else if (take(message, "failed to reach the peerURL("))
         readPeerProblem(after(message, ") of member "), {}, line);
+    else if (take(detail, "failed to read ") || take(detail, "failed to dial "))
+        readPeerProblem(detail, {}, line);
     else if (take(message, "rejected connection from \""))
         line.client = wordsOf(addressWithoutPort(before(message, "\"")));
 }
@@ -173,7 +180,14 @@ void setProblem(const char *problem, LogLine &line)
 
 void readPeerProblem(std::string_view peerId, std::string_view drift, LogLine &line)
 {
-    if (peerId.empty() || line.warning->problem != (drift.empty() ? "peer-unreachable" : "clock-drift"))
+    const LogWarning &warning = *line.warning;
+    // A TLS alert is the peer's verdict on the writer's own certificate.
+    const bool isAlert = isOneOf(std::string_view(warning.cause.constData(), warning.cause.size()),
+                                 {"bad certificate", "unknown certificate authority", "expired certificate"});
+    const bool isOfPeer = warning.problem == (drift.empty() ? "peer-unreachable" : "clock-drift") ||
+                          warning.problem == "entries-time-out" ||
+                          (warning.problem == "peer-certificate" && !isAlert);
+    if (peerId.empty() || !isOfPeer)
         return;
     line.peerId = idOf(peerId);
     if (!drift.empty())

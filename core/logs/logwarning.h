@@ -12,7 +12,7 @@ void readWarning(LogLevel level, std::string_view message, std::string_view erro
                  LogLine &line);
 /// Sets `line.warning` for a line that is no warning, but shows this LogWarning::problem.
 void setProblem(const char *problem, LogLine &line);
-/// Adds the peer, and any drift, to a warning of clock drift or of an unreachable peer. Ignores other lines.
+/// Adds the peer, and any drift, to a warning whose problem is of one peer. Ignores other lines.
 void readPeerProblem(std::string_view peerId, std::string_view drift, LogLine &line);
 /// Whether Go's flag parser wrote `text`. It prints plain text before etcd has a logger.
 [[nodiscard]] bool isFlagError(std::string_view text);

@@ -127,6 +127,15 @@ class Incidents(ClusterCase):
         revisions = next(check for check in self.report["checks"] if check["name"] == "revisions")
         self.assertNotIn("passed", [member["status"] for member in revisions["members"]])
 
+        # etcd logs the difference only if it is told to check for one.
+        self.assertNotIn("log-hashes-differ", self.log_findings(*members))
+        first.kill()
+        usage = subprocess.run([first.etcd, "--help"], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True).stdout
+        first.start("--feature-gates=InitialCorruptCheck=true" if "--feature-gates" in usage
+                    else "--experimental-initial-corrupt-check")
+        wait_until(lambda: not first.runs(), "the member passes its check")
+        self.assertIn("Save a snapshot of each member", self.log_findings(first)["log-hashes-differ"])
+
     def test_peer_certificates_are_checked_before_a_restart_fails(self):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         make_certificates(folder)
@@ -176,7 +185,11 @@ class Incidents(ClusterCase):
         findings = self.findings(self.endpoints())
         self.assertEqual((self.report["health"], self.report["writes"]), ("unhealthy", "no"), findings)
         self.assertNotIn("remove it", findings["member-down"])
-        self.assertNotIn("log-slow-syncs", self.log_findings(starved))  # the log does not show the cause
+        self.assertNotIn("log-slow-syncs", self.log_findings(starved))
+        if "etcd Version: 3.4" in starved.log.read_text():  # later releases do not time out on a hanging link
+            wait_until(lambda: len(re.findall("failed to read.*MsgApp.*timeout", starved.log.read_text())) >= 4,
+                       "the stream of entries does not time out")
+            self.assertIn("drops large packets", self.log_findings(starved)["log-entries-time-out"])
 
     def test_writes_fail_when_all_links_drop_large_packets(self):
         leader, *_ = self.start()
@@ -252,6 +265,8 @@ class Incidents(ClusterCase):
         self.relay(Relay, lost.advertised_port, lost.port)
         findings = self.findings(self.endpoints().replace(lost.endpoint, lost.address))
         self.assertIn("m3 has started as a new, empty cluster", findings["split"])
+        wait_until(lambda: "cluster ID mismatch" in lost.log.read_text(), "the peers do not call")
+        self.assertRegex(self.log_findings(lost)["log-cluster-mismatch"], "save a snapshot of it.*empty data directory")
 
     def test_a_member_that_is_being_defragmented_is_not_down(self):
         first, _, busy = self.start()

@@ -223,7 +223,8 @@ private:
                 tr("%1 was removed from its cluster"),
                 tr("It cannot rejoin with its old data. If another member starts with --force-new-cluster, "
                    "remove that flag first. Then add this member again with etcdctl member add, and start it "
-                   "with an empty data directory and --initial-cluster-state=existing.")};
+                   "with an empty data directory and --initial-cluster-state=existing. Keep the old "
+                   "directory.")};
         if (m_event.words == u"force-new-cluster")
             return {tr("%1 was started with --force-new-cluster"),
                     tr("Each such start removes all other members. First remove the flag, or "
@@ -258,8 +259,18 @@ private:
         if (m_event.words == u"cluster-mismatch")
             return {tr("A peer of %1 belongs to another cluster"),
                     tr("Their cluster IDs differ. Check the peer URLs and --initial-cluster-token. If a "
-                       "member was started as a new cluster by mistake, remove it and add it again with an "
-                       "empty data directory.")};
+                       "member was started as a new cluster by mistake, save a snapshot of it, because "
+                       "clients may have written there. Then stop it, remove it from the real cluster, and "
+                       "add it again with an empty data directory.")};
+        if (m_event.words == u"wal-damaged")
+            return {
+                tr("The WAL of %1 is damaged"),
+                tr("A restart does not help. Keep its data directory, and check its disk. While the others "
+                   "have a quorum, save a snapshot of one, and use Replace Member on the Cluster page.")};
+        if (m_event.words == u"entries-time-out")
+            return {tr("%1 kept timing out while it waited for entries from a peer"),
+                    tr("It reconnected each time. Check whether the link between them drops large packets "
+                       "(MTU), and whether that peer is overloaded.")};
         if (m_event.words == u"peer-certificate")
             return {tr("%1 reports a peer certificate that is not valid"),
                     tr("On both members, check the certificate's expiry date, host names and addresses, the "
