@@ -277,7 +277,8 @@ private:
             return;
         add(one.outages.size() >= alertLimits::outages, CrashLoop, id, double(one.outages.size()));
         constexpr qint64 together = 70'000; // the metrics, which show a restart, may be read once a minute
-        add(m_state.leftAloneAt != 0 && one.restartedAt > std::max<qint64>(m_state.leftAloneAt - together, 0),
+        add(m_state.leftAloneAt != 0 && one.restartedAt != 0 &&
+                std::abs(one.restartedAt - m_state.leftAloneAt) < together,
             MembersDropped, id);
         add(one.reach == Reach::Busy, Defragmenting, id);
         add(one.isUnreachable() && !one.hangs(), MemberDown, id);

@@ -267,6 +267,17 @@ private slots:
         }
     }
 
+    void aRestartLongAfterARemovalIsNoForcedCluster()
+    {
+        m_state.members.resize(1);
+        m_state.leftAloneAt = 100'000;
+        for (const qint64 restart : {0, 20'000, 95'000, 160'000, 200'000}) {
+            last().restartedAt = restart;
+            QCOMPARE(std::ranges::count(kinds(), MembersDropped) > 0,
+                     restart == 95'000 || restart == 160'000);
+        }
+    }
+
     void aWideBucketAloneIsNoSlowDisk()
     {
         for (const auto &[seconds, isSlow] : {std::pair{0.07, false}, {0.11, true}}) {
