@@ -18,7 +18,21 @@
 
 namespace etcdscope {
 
-MemberSheet::MemberSheet(WriteTarget &target, const ClusterMonitor &monitor, const MemberChange &change)
+namespace {
+
+bool hasData(const MemberState *one)
+{
+    return one && one->reach != MemberState::Reach::NeverStarted;
+}
+
+bool isHashCompared(const HashCheck &check, quint64 memberId)
+{
+    return check.hashes.contains(memberId) && check.hashes.size() > 1 && check.isComparable();
+}
+
+} // namespace
+
+MemberSheet::MemberSheet(WriteTarget &target, ClusterMonitor &monitor, const MemberChange &change)
     : EffectSheet(target, QStringLiteral("member"),
                   change.adds() || change.kind == MemberChange::Kind::Update ? Kind::Form : Kind::Question)
     , m_monitor(monitor)
@@ -36,6 +50,8 @@ MemberSheet::MemberSheet(WriteTarget &target, const ClusterMonitor &monitor, con
         setWords(tr("Remove %1 from %2?").arg(who, target.text()), tr("Remove"), true);
     else
         setWords(tr("Move the leader of %1?").arg(target.text()), tr("Move Leader"));
+    if (change.kind == Remove && hasData(monitor.state().find(change.id)) && !monitor.state().isV2)
+        monitor.compareHashes(true); // members can have different keys at the same revision
     buildFields();
     showEffect([this] { return effect(); });
     connect(&monitor, &ClusterMonitor::changed, this, &MemberSheet::follow);
@@ -133,6 +149,8 @@ EffectSheet::Effect MemberSheet::effect() const
     if (wanted.kind == Remove && !problem().isEmpty()) // the consequences would only confuse
         return {.problem = problem()};
     QStringList lines{consequence()};
+    if (wanted.kind == Remove && hasData(state.find(wanted.id)) && !isHashCompared(state.hashes, wanted.id))
+        lines += tr("Its data could not be compared with that of the others, so keep its data directory.");
     if (const QUrl leader = m_monitor.endpointFor(wanted); !leader.isEmpty() && !m_monitor.isTrusted(leader))
         lines += tr("The request goes to the leader at %1, with this tab's credentials, if any.")
                      .arg(leader.toString());

@@ -15,8 +15,8 @@ class MemberSheet final : public EffectSheet
 
 public:
     /// `monitor` is borrowed. With AddLearner the user may choose a voter instead. With MoveLeader the user
-    /// may choose another member.
-    MemberSheet(WriteTarget &target, const ClusterMonitor &monitor, const MemberChange &change);
+    /// may choose another member. With Remove it starts a comparison of hashes, and waits for the result.
+    MemberSheet(WriteTarget &target, ClusterMonitor &monitor, const MemberChange &change);
 
     /// For AddLearner in place of a removed member: enters the name, and asks only for it and the peer
     /// addresses.

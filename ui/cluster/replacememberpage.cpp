@@ -136,8 +136,7 @@ QString ReplaceMemberPage::instructions() const
         break;
     }
     return tr("The new member votes. Keep the old data directory, which may have keys that the others lack. "
-              "Alarms of the old "
-              "member stay until you disarm them.");
+              "Alarms of the old member stay until you disarm them.");
 }
 
 /// Why the current step cannot be done now; empty = it can. A removal cannot be undone, so it is also blocked

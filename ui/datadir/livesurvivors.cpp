@@ -26,6 +26,10 @@ LiveSurvivors::LiveSurvivors(Session &session, SurvivorList &list, QObject *pare
 {
     connect(session.monitor(), &ClusterMonitor::changed, this, &LiveSurvivors::updateSurvivors);
     session.monitor()->confirm();
+    // Members can have different keys at the same revision. A hash needs no leader.
+    if (const ClusterState &state = session.monitor()->state();
+        !state.isV2 && state.runningVoters().size() > 1)
+        session.monitor()->compareHashes();
     updateSurvivors();
 }
 

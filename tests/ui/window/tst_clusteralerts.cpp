@@ -219,7 +219,8 @@ private slots:
         ETCDSCOPE_SOON(w->says("memberEffect", "2 up, 1 unknown") && w->says("memberEffect", "Writes work"));
         QVERIFY(!w->says("memberDanger", "quorum") && w->click("memberCancel"));
         QVERIFY(w->select("clusterMembers", "m2") && w->trigger("cluster.remove"));
-        QVERIFY(w->says("memberDanger", "will lose quorum"));
+        QVERIFY(w->says("memberDanger", "will lose quorum") &&
+                w->says("memberEffect", "could not be compared"));
     }
 
     void aDeadMemberIsNoLongerAtWork()

@@ -51,8 +51,15 @@ private slots:
         QVERIFY(cluster.start() && diverge(cluster, data));
         Keys lost = keysOf(cluster.at(0)) + keysOf(cluster.at(1)) + keysOf(cluster.at(2));
         QCOMPARE(lost.size(), oddData.size() == 3 ? 15 : 10);
-        open(settingsAt(cluster.at(other).port()));
-        QVERIFY(w->trigger("view.cluster"));
+
+        // Each way must find the difference by itself, so it gets a tab that has not compared hashes.
+        reopen(cluster.at(other));
+        QVERIFY(w->select("clusterMembers", cluster.at(odd).endpoint()) && w->trigger("cluster.remove"));
+        QVERIFY(!w->part("memberConfirm")->isEnabled());
+        QVERIFY(w->says("memberProblem", hasMajority ? "Save a snapshot of it" : "No majority"));
+        reopen(cluster.at(other));
+        checkSurvivorsAreNotRanked();
+        reopen(cluster.at(other));
 
         // Until a snapshot is saved, neither the guide nor the plain removal discards any member.
         for (int member = 0; member < 3; ++member) {
@@ -69,8 +76,6 @@ private slots:
         QVERIFY(w->says("findings", hasMajority ? nameOf(odd) + " has different data" : "No two members"));
         QVERIFY(w->says("findings", nameOf(odd) + ": revision " + QByteArray::number(5 * oddData.size() + 1) +
                                         ", " + QByteArray::number(5 * oddData.size()) + " key"));
-        if (!hasMajority)
-            checkSurvivorsAreNotRanked();
 
         const QTemporaryDir folder;
         const auto pathOf = [&folder](int member) { return folder.filePath(u"%1.db"_s.arg(member)); };
@@ -98,6 +103,15 @@ private slots:
 
 private:
     static QByteArray nameOf(int member) { return 'm' + QByteArray::number(member + 1); }
+
+    void reopen(const EtcdServer &server)
+    {
+        w.reset();
+        open(settingsAt(server.port()));
+        QVERIFY(w->trigger("view.cluster"));
+        ETCDSCOPE_SOON(state().runningVoters().size() == 3 && state().leaderId != 0);
+        QVERIFY(state().hashes.hashes.empty());
+    }
 
     static Keys keysOf(const EtcdServer &server)
     {

@@ -2,6 +2,7 @@
 #include "core/maintenance/maintenanceplan.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"
+#include "ui/text/cluster/divergencetext.h"
 #include "ui/text/cluster/findingtext.h"
 
 #include <QApplication>
@@ -129,6 +130,44 @@ private slots:
         QCOMPARE(text.headline, u"Your client certificate has expired."_s);
         QCOMPARE(text.button(), u"Edit Connection…"_s);
         QCOMPARE(causes.at(1).finding.severity, Severity::Note);
+    }
+
+    void onlyALeaderWithASlowDiskIsToldToHandOver()
+    {
+        const ClusterState cluster = threeVotersAndALearner();
+        for (const quint64 id : {1, 2}) {
+            const ClusterFinding slow{.kind = ClusterFinding::Kind::SlowDisk, .memberId = id, .figure = 0.3};
+            QCOMPARE(FindingText::of(slow, cluster, false).advice.contains(u"move the leader"), id == 1);
+        }
+    }
+
+    void aLearnerCanBeRemovedWhileAMajorityAgrees()
+    {
+        ClusterState cluster = threeVotersAndALearner();
+        const auto riskOf = [&cluster](quint64 id) {
+            return DivergenceText::whyDataIsAtRisk(cluster, {.kind = MemberChange::Kind::Remove, .id = id});
+        };
+        cluster.members[2].evidence.diverged.isConfirmed = true;
+        QVERIFY(riskOf(2).contains(u"data of the majority"));
+        QCOMPARE(riskOf(4), QString());
+        cluster.members[1].evidence.diverged.isConfirmed = true;
+        QVERIFY(riskOf(4).contains(u"No majority"));
+    }
+
+private:
+    static ClusterState threeVotersAndALearner()
+    {
+        ClusterState cluster;
+        cluster.isListed = true;
+        cluster.leaderId = 1;
+        for (const quint64 id : {1, 2, 3, 4}) {
+            MemberState &one = cluster.members.emplace_back();
+            one.member.id = id;
+            one.member.isLearner = id == 4;
+            one.reach = MemberState::Reach::Answers;
+            one.status.emplace().leaderId = 1;
+        }
+        return cluster;
     }
 };
 

@@ -55,8 +55,10 @@ QString DivergenceText::whyDataIsAtRisk(const ClusterState &state, const MemberC
                                                    : QString();
     if (!leaving->isKnownToRun())
         return {};
-    if (!divergence.includes(change.id))
-        return tr("This member has the data of the majority. Replace %1 first.").arg(odd);
+    if (!divergence.includes(change.id)) // a learner is no part of the majority, and blocks a replacement
+        return leaving->member.isLearner
+                   ? QString()
+                   : tr("This member has the data of the majority. Replace %1 first.").arg(odd);
     return leaving->hasSnapshot() ? QString()
                                   : tr("%1 may have keys that the others lack. Save a snapshot of it first.")
                                         .arg(MemberText::name(state, change.id));

@@ -225,15 +225,20 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
     case KnownFault:
         return called(tr("Known issue"), tr("it can lose data"), dated(ofRelease(finding)));
     case SlowDisk:
-        return ofMember(tr("Slow disk"), tr("%1 has a slow disk."),
-                        tr("WAL fsync p99 is at least %1, and has stayed above 100 ms. Give etcd a faster or "
-                           "dedicated disk.")
-                            .arg(time));
-    case SlowLog:
-        return ofMember(
-            tr("Slow disk"), tr("%1 has a slow disk."),
-            tr("WAL fsync p99 is at least %1, and the limit is %2. Give etcd a faster or dedicated disk.")
-                .arg(time, limit(alertLimits::logSync)));
+    case SlowLog: {
+        QString advice =
+            finding.kind == SlowDisk
+                ? tr("WAL fsync p99 is at least %1, and has stayed above 100 ms. Give etcd a faster or "
+                     "dedicated disk.")
+                      .arg(time)
+                : tr("WAL fsync p99 is at least %1, and the limit is %2. Give etcd a faster or dedicated "
+                     "disk.")
+                      .arg(time, limit(alertLimits::logSync));
+        if (finding.memberId == state.leaderId && state.voterCount() > 1)
+            advice +=
+                u' ' + tr("Until then, move the leader to a member with a faster disk, if there is one.");
+        return ofMember(tr("Slow disk"), tr("%1 has a slow disk."), advice);
+    }
     case SlowCommit:
         return ofMember(
             tr("Slow disk"), tr("%1 has a slow disk."),
