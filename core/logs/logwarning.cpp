@@ -169,6 +169,8 @@ void readWarning(LogLevel level, std::string_view message, std::string_view erro
         readPeerProblem(after(message, ") of member "), {}, line);
     else if (take(detail, "failed to read ") || take(detail, "failed to dial "))
         readPeerProblem(detail, {}, line);
+    else if (take(message, "request sent was ignored (cluster ID mismatch: "))
+        readPeerProblem(after(message, "["), {}, line);
     else if (take(message, "rejected connection from \""))
         line.client = wordsOf(addressWithoutPort(before(message, "\"")));
 }
@@ -185,7 +187,7 @@ void readPeerProblem(std::string_view peerId, std::string_view drift, LogLine &l
     const bool isAlert = isOneOf(std::string_view(warning.cause.constData(), warning.cause.size()),
                                  {"bad certificate", "unknown certificate authority", "expired certificate"});
     const bool isOfPeer = warning.problem == (drift.empty() ? "peer-unreachable" : "clock-drift") ||
-                          warning.problem == "entries-time-out" ||
+                          warning.problem == "entries-time-out" || warning.problem == "cluster-mismatch" ||
                           (warning.problem == "peer-certificate" && !isAlert);
     if (peerId.empty() || !isOfPeer)
         return;

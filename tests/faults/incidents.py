@@ -257,7 +257,7 @@ class Incidents(ClusterCase):
             self.assertIn("has lost its data", self.findings("--log", str(lost.log))["log-data-lost"])
 
     def test_a_member_that_starts_as_an_empty_cluster_is_to_be_replaced(self):
-        *_, lost = self.start()
+        sound, _, lost = self.start()
         lost.kill()
         shutil.rmtree(self.cluster.folder / lost.name)
         lost.start(f"--initial-cluster={lost.name}={lost.peer_url}")
@@ -265,8 +265,9 @@ class Incidents(ClusterCase):
         self.relay(Relay, lost.advertised_port, lost.port)
         findings = self.findings(self.endpoints().replace(lost.endpoint, lost.address))
         self.assertIn("m3 has started as a new, empty cluster", findings["split"])
-        wait_until(lambda: "cluster ID mismatch" in lost.log.read_text(), "the peers do not call")
-        self.assertRegex(self.log_findings(lost)["log-cluster-mismatch"], "save a snapshot of it.*empty data directory")
+        wait_until(lambda: "cluster ID mismatch" in sound.log.read_text(), "the peers notice nothing")
+        self.assertRegex(self.log_findings(sound)["log-cluster-mismatch"],
+                         rf"another cluster \({lost.id:x}\).*save a snapshot of it.*empty data directory")
 
     def test_a_member_that_is_being_defragmented_is_not_down(self):
         first, _, busy = self.start()

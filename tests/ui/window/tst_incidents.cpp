@@ -132,13 +132,18 @@ private slots:
         QCOMPARE(causes.at(1).finding.severity, Severity::Note);
     }
 
-    void onlyALeaderWithASlowDiskIsToldToHandOver()
+    void theAdviceOnNoSpaceSaysHowToPreventIt()
     {
-        const ClusterState cluster = threeVotersAndALearner();
-        for (const quint64 id : {1, 2}) {
-            const ClusterFinding slow{.kind = ClusterFinding::Kind::SlowDisk, .memberId = id, .figure = 0.3};
-            QCOMPARE(FindingText::of(slow, cluster, false).advice.contains(u"move the leader"), id == 1);
-        }
+        const ClusterFinding full{.kind = ClusterFinding::Kind::NoSpace, .memberId = 1};
+        QVERIFY(FindingText::of(full, threeVotersAndALearner(), false)
+                    .advice.contains(u"--auto-compaction-retention"));
+    }
+
+    void lateAnswersAreNotBlamedOnTheNetworkAlone()
+    {
+        ClusterFinding late{.kind = ClusterFinding::Kind::SlowPeers, .memberId = 2};
+        late.lateAnswers = 4;
+        QVERIFY(FindingText::of(late, threeVotersAndALearner(), false).advice.contains(u"its disk"));
     }
 
     void aLearnerCanBeRemovedWhileAMajorityAgrees()

@@ -101,7 +101,8 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
                                 u' ' + little
                           : tr("The cluster accepts only reads and deletes. Compact, which discards all "
                                "older revisions, then defragment and disarm the alarm.") +
-                                u' ' + ifKeysFill;
+                                u' ' + ifKeysFill + u' ' +
+                                tr("If nothing compacts regularly, set --auto-compaction-retention.");
         const bool isOfRemovedMember =
             finding.memberId != 0 && state.isListed && !state.find(finding.memberId);
         if (isOfRemovedMember)

@@ -225,20 +225,15 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
     case KnownFault:
         return called(tr("Known issue"), tr("it can lose data"), dated(ofRelease(finding)));
     case SlowDisk:
-    case SlowLog: {
-        QString advice =
-            finding.kind == SlowDisk
-                ? tr("WAL fsync p99 is at least %1, and has stayed above 100 ms. Give etcd a faster or "
-                     "dedicated disk.")
-                      .arg(time)
-                : tr("WAL fsync p99 is at least %1, and the limit is %2. Give etcd a faster or dedicated "
-                     "disk.")
-                      .arg(time, limit(alertLimits::logSync));
-        if (finding.memberId == state.leaderId && state.voterCount() > 1)
-            advice +=
-                u' ' + tr("Until then, move the leader to a member with a faster disk, if there is one.");
-        return ofMember(tr("Slow disk"), tr("%1 has a slow disk."), advice);
-    }
+        return ofMember(tr("Slow disk"), tr("%1 has a slow disk."),
+                        tr("WAL fsync p99 is at least %1, and has stayed above 100 ms. Give etcd a faster or "
+                           "dedicated disk.")
+                            .arg(time));
+    case SlowLog:
+        return ofMember(
+            tr("Slow disk"), tr("%1 has a slow disk."),
+            tr("WAL fsync p99 is at least %1, and the limit is %2. Give etcd a faster or dedicated disk.")
+                .arg(time, limit(alertLimits::logSync)));
     case SlowCommit:
         return ofMember(
             tr("Slow disk"), tr("%1 has a slow disk."),
@@ -248,7 +243,7 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
         if (finding.lateAnswers > 0)
             return ofMember(tr("Slow member"), tr("%1 often answers late."),
                             tr("%1 of its last answers to this computer were over %2 late, while another "
-                               "member answered promptly. Check its CPU and its network.")
+                               "member answered promptly. Check its disk, its CPU and its network.")
                                 .arg(finding.lateAnswers)
                                 .arg(limit(alertLimits::peerRoundTrip)));
         return ofMember(
