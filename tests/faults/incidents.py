@@ -129,6 +129,8 @@ class Incidents(ClusterCase):
 
         # etcd logs the difference only if it is told to check for one.
         self.assertNotIn("log-hashes-differ", self.log_findings(*members))
+        self.assertEqual(first.etcdctl("put", "later", "v"), "")  # until then, the hashes at m1's revision agree
+        self.assertEqual(first.etcdctl("defrag"), "")  # this commits the database, which the check reads
         first.kill()
         usage = subprocess.run([first.etcd, "--help"], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True).stdout
         first.start("--feature-gates=InitialCorruptCheck=true" if "--feature-gates" in usage
