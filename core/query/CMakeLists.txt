@@ -1,3 +1,5 @@
+# In a large unit GCC stops inlining Boost's parser, which costs a query 6 % more instructions.
+set_source_files_properties(fieldtreejson.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 etcdscope_room(
   query
   SOURCES

@@ -66,10 +66,7 @@ private:
 
     bool add(std::string_view text, bool isString = false)
     {
-        Node &node = m_nodes.emplace_back(); // copying a finished node costs a query 3 % more
-        node.text = text;
-        node.next = ++m_count;
-        node.isString = isString;
+        m_nodes.push_back({.text = text, .next = ++m_count, .isString = isString});
         return true;
     }
 
