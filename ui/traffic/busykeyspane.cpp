@@ -14,6 +14,7 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/noteline.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
@@ -81,7 +82,7 @@ BusyKeysPane::BusyKeysPane(KeySpace &keys, const WriteRates *rates, QWidget *par
                       .content = m_list,
                       .notes = {m_limits},
                       .footer = newFooter()});
-    setFocusProxy(m_list);
+    setFirstFocus(*this, m_list);
     connect(m_list, &GroupedList::chosen, this, &BusyKeysPane::updateActions);
     connect(m_list, &GroupedList::activated, m_open, &QAction::trigger);
 }

@@ -12,6 +12,7 @@
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/noteline.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/pageframe.h"
 
 #include <QLocale>
@@ -119,6 +120,7 @@ void RequestsPane::updateColumns()
     const auto cell = [this](const QByteArray &id, int column) {
         return id.startsWith('"') ? figureCell(id.sliced(1), column) : methodCell(id, column);
     };
+    const bool hadFocus = m_list && m_list->hasFocus();
     delete m_list;
     m_list = new GroupedList(columns, GroupedList::Lines::One, cell, m_listHolder);
     m_list->setObjectName(QStringLiteral("trafficRequests"));
@@ -126,6 +128,9 @@ void RequestsPane::updateColumns()
     ColumnPolicy::of(*m_list)->setRule(0, {.min = 18, .max = ColumnRule::unlimited});
     ColumnPolicy::of(*m_list)->setScrollsHorizontally(true);
     m_listHolder->layout()->addWidget(m_list);
+    orderTabsByLayout(*parentWidget()); // Qt puts a new widget last in the window
+    if (hadFocus)
+        m_list->setFocus(Qt::OtherFocusReason);
 }
 
 ListCell RequestsPane::methodCell(const QByteArray &method, int column) const

@@ -8,6 +8,7 @@
 #include "ui/traffic/busykeyspane.h"
 #include "ui/traffic/requestspane.h"
 #include "ui/widgets/layouts.h"
+#include "ui/widgets/taborder.h"
 
 #include <QSplitter>
 
@@ -27,7 +28,7 @@ TrafficView::TrafficView(Session &session, SessionUsage *usage, QWidget *parent)
     sides->setSizes({7'000, 5'200});
     stackWhenNarrow(*sides);
     newColumn(this)->addWidget(sides);
-    setFocusProxy(m_keys);
+    setFirstFocus(*this, m_keys);
     connect(&m_timer, &QTimer::timeout, this, &TrafficView::refresh);
 }
 
