@@ -91,23 +91,6 @@ QString HealthText::label(const Health::Check &check, const ClusterState &state)
                : tr("%1: %2").arg(name(check.kind), outcome(check.outcome));
 }
 
-QString HealthText::outcomeCounts(const Health &health)
-{
-    using enum Health::Outcome;
-    const auto incomplete = std::ranges::count_if(health.checks, [](const Health::Check &check) {
-        return check.outcome == NotChecked &&
-               std::ranges::count(check.members, Passed, &Health::MemberResult::outcome) > 0;
-    });
-    QStringList parts;
-    if (const auto count = std::ranges::count(health.checks, Passed, &Health::Check::outcome))
-        parts += tr("%1 passed", "a number of checks").arg(count);
-    if (const auto count = std::ranges::count(health.checks, Failed, &Health::Check::outcome))
-        parts += tr("%1 failed", "a number of checks").arg(count);
-    if (incomplete > 0)
-        parts += tr("%1 incomplete", "a number of checks").arg(incomplete);
-    return parts.isEmpty() ? outcome(NotChecked) : parts.join(tr(", "));
-}
-
 QString HealthText::purpose(Health::Kind kind)
 {
     const QStringList sentences{

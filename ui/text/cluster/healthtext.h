@@ -19,8 +19,6 @@ public:
     [[nodiscard]] static QString name(Health::Kind kind);
     /// The name of a check that has passed. A failed one is named by what is wrong, such as "1 unreachable".
     [[nodiscard]] static QString label(const Health::Check &check, const ClusterState &state);
-    /// "6 passed, 3 failed". It leaves out the checks that have no result at all.
-    [[nodiscard]] static QString outcomeCounts(const Health &health);
     /// Says what the check requires in order to pass.
     [[nodiscard]] static QString purpose(Health::Kind kind);
     [[nodiscard]] static QString outcome(Health::Outcome outcome);
