@@ -24,6 +24,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/widgets/titledrow.h"
 #include "ui/widgets/viewhint.h"
 #include "ui/workspace/backbutton.h"
 #include "ui/workspace/formkeys.h"
@@ -42,20 +43,6 @@
 namespace etcdscope {
 
 namespace {
-
-FrameRow *titledRow(const QString &title, QLabel *note, const QWidgetList &tools)
-{
-    auto *const row = new FrameRow(FrameRow::Kind::Head);
-    QLabel *const label = plainLabel(title, row);
-    makeBold(label);
-    note->setForegroundRole(QPalette::PlaceholderText);
-    row->parts().setSpacing(8);
-    row->parts().addWidget(label);
-    row->parts().addWidget(note, 1);
-    for (QWidget *const tool : tools)
-        row->parts().addWidget(tool);
-    return row;
-}
 
 QWidget *titledPane(const QString &title, QLabel *note, const QWidgetList &tools, QWidget *text)
 {

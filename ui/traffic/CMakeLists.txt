@@ -5,7 +5,6 @@ etcdscope_room(
   busykeyspane.h
   requestspane.cpp
   requestspane.h
-  trafficheading.h
   trafficview.cpp
   trafficview.h
   USES

@@ -9,12 +9,12 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/usage/usagesentences.h"
-#include "ui/traffic/trafficheading.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/taborder.h"
+#include "ui/widgets/titledrow.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
@@ -78,7 +78,7 @@ BusyKeysPane::BusyKeysPane(KeySpace &keys, const WriteRates *rates, QWidget *par
     m_list->setAccessibleName(tr("Busiest keys"));
     m_list->setItemDelegateForColumn(BusyName, new BusyNameDelegate(m_list));
     static_cast<GroupedListModel *>(m_list->model())->setDefaultColumn(BusyWrites);
-    framePage(*this, {.header = newTrafficHeading(tr("Busiest keys"), m_summary, this),
+    framePage(*this, {.header = titledRow(tr("Busiest keys"), m_summary),
                       .content = m_list,
                       .notes = {m_limits},
                       .footer = newFooter()});

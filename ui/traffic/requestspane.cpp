@@ -6,13 +6,13 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/usage/usagesentences.h"
-#include "ui/traffic/trafficheading.h"
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/taborder.h"
+#include "ui/widgets/titledrow.h"
 #include "ui/workspace/pageframe.h"
 
 #include <QLocale>
@@ -74,9 +74,9 @@ RequestsPane::RequestsPane(const ClusterState &state, QWidget *parent)
     auto *const detail = new CutLabel(this);
     detail->setText(tr("by member, including this tab's own"));
     newColumn(m_listHolder);
-    framePage(*this, {.header = newTrafficHeading(tr("Requests a second"), detail, this),
-                      .content = m_listHolder,
-                      .notes = {m_limits}});
+    framePage(
+        *this,
+        {.header = titledRow(tr("Requests a second"), detail), .content = m_listHolder, .notes = {m_limits}});
 }
 
 void RequestsPane::refresh()

@@ -139,6 +139,7 @@ etcdscope_room(
   taborder.cpp
   taborder.h
   textdirection.h
+  titledrow.h
   valueclipboard.cpp
   valueclipboard.h
   viewhint.cpp
