@@ -26,15 +26,15 @@ namespace {
 
 using MethodRates = std::map<QByteArray, double>;
 
-bool hasRates(const MemberState *member)
+bool hasRates(const MemberState &member)
 {
-    return member && member->metrics.size() > 1 && !member->isUnreachable();
+    return member.metrics.size() > 1 && !member.isUnreachable();
 }
 
 /// Adds how fast the member's `counters` rose in the last minute, per second.
 void addMethodRates(MethodRates &rates, const MemberState &member, MethodRates Metrics::*counters)
 {
-    if (!hasRates(&member))
+    if (!hasRates(member))
         return;
     const auto &[begin, first] = member.metrics.front();
     const auto &[end, last] = member.metrics.back();
@@ -43,19 +43,6 @@ void addMethodRates(MethodRates &rates, const MemberState &member, MethodRates M
         if (const double rise = count - (before == (first.*counters).end() ? 0 : before->second); rise > 0)
             rates[method] += rise * 1'000 / double(end - begin);
     }
-}
-
-/// The sum over all members, or with `only`, the rates of that member.
-MethodRates requestRates(const ClusterState &state, const MemberState *only = nullptr)
-{
-    MethodRates rates;
-    for (const MemberState &member : state.members) {
-        if (only && only != &member)
-            continue;
-        addMethodRates(rates, member, &Metrics::callsByMethod);
-        addMethodRates(rates, member, &Metrics::otherRequests);
-    }
-    return rates;
 }
 
 ListCell unknownFigure()
@@ -82,18 +69,13 @@ RequestsPane::RequestsPane(const ClusterState &state, QWidget *parent)
 void RequestsPane::refresh()
 {
     updateColumns();
-    const MethodRates totals = requestRates(m_state);
-    std::vector<QByteArray> methods;
-    for (const auto &[method, rate] : totals)
-        methods.push_back(method);
-    std::ranges::stable_sort(methods, {}, [&totals](const QByteArray &method) { return -totals.at(method); });
-    // A quote ends the name of a method in the metrics, so these ids cannot be such a name.
-    m_list->setGroups({{.rows = std::move(methods)}, {.rows = {"\"watchers", "\"slow", "\"sent"}}});
+    m_rows.clear();
+    m_list->setGroups({{.rows = addMethodRows()}, {.rows = addFigureRows()}});
 
     QStringList missing;
     for (const MemberState &one : m_state.members) {
         if (one.lacksMetrics ||
-            (!hasRates(&one) && !one.isKnownToRun() && one.reach != MemberState::Reach::Asking))
+            (!hasRates(one) && !one.isKnownToRun() && one.reach != MemberState::Reach::Asking))
             missing += MemberText::name(m_state, one.member.id);
     }
     QStringList limits;
@@ -107,19 +89,17 @@ void RequestsPane::refresh()
 
 void RequestsPane::updateColumns()
 {
-    QList<std::pair<quint64, QString>> members;
+    QStringList names;
     QList<ListColumn> columns{{.title = tr("Method")}};
     for (const MemberState &one : m_state.members) {
-        members.append({one.member.id, MemberText::name(m_state, one.member.id)});
-        columns += ListColumn{.title = members.back().second, .digits = 11, .isNumber = true};
+        names += MemberText::name(m_state, one.member.id);
+        columns += ListColumn{.title = names.back(), .digits = 11, .isNumber = true};
     }
-    if (m_list && members == m_members)
+    if (m_list && names == m_names)
         return;
-    m_members = members;
+    m_names = names;
     columns += ListColumn{.title = tr("Failed"), .digits = 9, .isNumber = true};
-    const auto cell = [this](const QByteArray &id, int column) {
-        return id.startsWith('"') ? figureCell(id.sliced(1), column) : methodCell(id, column);
-    };
+    const auto cell = [this](const QByteArray &id, int column) { return m_rows.value(id).value(column); };
     const bool hadFocus = m_list && m_list->hasFocus();
     delete m_list;
     m_list = new GroupedList(columns, GroupedList::Lines::One, cell, m_listHolder);
@@ -133,45 +113,55 @@ void RequestsPane::updateColumns()
         m_list->setFocus(Qt::OtherFocusReason);
 }
 
-ListCell RequestsPane::methodCell(const QByteArray &method, int column) const
+std::vector<QByteArray> RequestsPane::addMethodRows()
 {
-    if (column == 0)
-        return {.text = shortName(method)};
-    if (column > m_members.size()) {
-        MethodRates calls;
-        MethodRates failures;
-        for (const MemberState &member : m_state.members) {
-            addMethodRates(calls, member, &Metrics::callsByMethod);
-            addMethodRates(failures, member, &Metrics::failuresByMethod);
+    std::map<quint64, MethodRates> byMember;
+    MethodRates totals;
+    MethodRates calls;
+    MethodRates failures;
+    for (const MemberState &one : m_state.members) {
+        for (const auto counters : {&Metrics::callsByMethod, &Metrics::otherRequests}) {
+            addMethodRates(byMember[one.member.id], one, counters);
+            addMethodRates(totals, one, counters);
         }
-        if (!calls.contains(method))
-            return unknownFigure();
-        const double share = failures[method] / calls[method];
-        return {.text = percentText(share), .sortValue = share};
+        addMethodRates(calls, one, &Metrics::callsByMethod);
+        addMethodRates(failures, one, &Metrics::failuresByMethod);
     }
-    const MemberState *const member = m_state.find(m_members[column - 1].first);
-    if (!hasRates(member))
-        return unknownFigure();
-    const double rate = requestRates(m_state, member)[method];
-    const bool standsOut = m_members.size() > 1 && rate >= 10 && rate > 0.8 * requestRates(m_state)[method];
-    return {.text = perSecondText(rate), .isBold = standsOut, .sortValue = rate};
+    std::vector<QByteArray> methods;
+    for (const auto &[method, total] : totals) {
+        QList<ListCell> &row = m_rows[methods.emplace_back(method)];
+        row += ListCell{.text = shortName(method)};
+        for (const MemberState &one : m_state.members) {
+            const double rate = byMember[one.member.id][method];
+            const bool standsOut = m_state.members.size() > 1 && rate >= 10 && rate > 0.8 * total;
+            row += hasRates(one)
+                       ? ListCell{.text = perSecondText(rate), .isBold = standsOut, .sortValue = rate}
+                       : unknownFigure();
+        }
+        const double failed = calls.contains(method) ? failures[method] / calls[method] : qQNaN();
+        row += qIsNaN(failed) ? unknownFigure() : ListCell{.text = percentText(failed), .sortValue = failed};
+    }
+    std::ranges::stable_sort(methods, {}, [&totals](const QByteArray &method) { return -totals.at(method); });
+    return methods;
 }
 
-ListCell RequestsPane::figureCell(const QByteArray &figure, int column) const
+std::vector<QByteArray> RequestsPane::addFigureRows()
 {
-    if (column == 0) {
-        const QString ofWatchers = figure == "slow" ? tr("Slow watchers") : tr("Watchers");
-        return {.text = figure == "sent" ? tr("Sent to clients") : ofWatchers, .tone = Tone::Muted};
-    }
-    if (column > m_members.size())
-        return {};
-    const MemberState *const member = m_state.find(m_members[column - 1].first);
-    if (!hasRates(member))
-        return unknownFigure();
-    if (figure == "sent")
-        return {.text = MemberText::figure(Figure::Sent, member->now[Figure::Sent])};
-    const Metrics &metrics = member->metrics.back().second;
-    return {.text = formatNumber(qint64(figure == "slow" ? metrics.slowWatchers : metrics.watchers))};
+    std::vector<QByteArray> ids;
+    const auto add = [&](const QString &title, QString (*textOf)(const MemberState &)) {
+        // A quote ends the name of a method in the metrics, so this id cannot be such a name.
+        QList<ListCell> &row = m_rows[ids.emplace_back('"' + title.toUtf8())];
+        row += ListCell{.text = title, .tone = Tone::Muted};
+        for (const MemberState &one : m_state.members)
+            row += hasRates(one) ? ListCell{.text = textOf(one)} : unknownFigure();
+    };
+    add(tr("Watchers"),
+        [](const MemberState &one) { return formatNumber(qint64(one.metrics.back().second.watchers)); });
+    add(tr("Slow watchers"),
+        [](const MemberState &one) { return formatNumber(qint64(one.metrics.back().second.slowWatchers)); });
+    add(tr("Sent to clients"),
+        [](const MemberState &one) { return MemberText::figure(Figure::Sent, one.now[Figure::Sent]); });
+    return ids;
 }
 
 } // namespace etcdscope

@@ -3,7 +3,11 @@
 
 #include "ui/text/listcontent.h"
 
+#include <QHash>
+#include <QStringList>
 #include <QWidget>
+
+#include <vector>
 
 namespace etcdscope {
 
@@ -25,11 +29,13 @@ public:
 
 private:
     void updateColumns();
-    [[nodiscard]] ListCell methodCell(const QByteArray &method, int column) const;
-    [[nodiscard]] ListCell figureCell(const QByteArray &figure, int column) const;
+    /// These two add to m_rows, and return the ids in the order of the list.
+    [[nodiscard]] std::vector<QByteArray> addMethodRows();
+    [[nodiscard]] std::vector<QByteArray> addFigureRows();
 
     const ClusterState &m_state;
-    QList<std::pair<quint64, QString>> m_members; // the ID and name in each column after the first
+    QStringList m_names;                       // of the members that m_list has columns for
+    QHash<QByteArray, QList<ListCell>> m_rows; // by their id in m_list
     QWidget *m_listHolder;
     GroupedList *m_list = nullptr; // made anew when the members change
     NoteLine *m_limits;
