@@ -453,6 +453,8 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
         if (const std::optional<Destination> destination = finding.destination())
             emit itemRequested(*destination);
         return;
+    case FindingText::Step::SaveSnapshot:
+        return trigger(m_actions.snapshot);
     case FindingText::Step::FindDifferingKeys:
         return trigger(m_actions.findDifferingKeys);
     case FindingText::Step::RecoverQuorum:

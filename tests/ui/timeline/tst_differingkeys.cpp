@@ -46,7 +46,7 @@ private slots:
 
         QVERIFY(w->trigger("view.cluster") && w->trigger("cluster.compareHashes"));
         ETCDSCOPE_SOON(w->says("findings", "m3 has different data"));
-        QVERIFY(w->click("findingStep") &&
+        QVERIFY(w->trigger("cluster.findDifferingKeys") &&
                 w->says("memberDiffNothing", "reads all keys and values from every"));
         QVERIFY(!MemberDiff::lastOf(w->view->session().jobs()));
         QVERIFY(startComparison());
@@ -111,7 +111,8 @@ private slots:
         open(settingsAt(cluster.at(0).port()));
         ETCDSCOPE_SOON(tabWord() == u"Data differs");
         QVERIFY(w->trigger("view.cluster") && w->says("findings", "m3 has different data"));
-        QVERIFY(w->click("findingStep") && startComparison());
+        QVERIFY(w->says("findingStep", "Save Snapshot"));
+        QVERIFY(w->trigger("cluster.findDifferingKeys") && startComparison());
         ETCDSCOPE_SOON(w->says("memberDiffTitle", "The members differ in 4 key"));
         QCOMPARE(differingKeys(), "/b /c /d /e");
     }

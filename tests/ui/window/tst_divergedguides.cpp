@@ -82,13 +82,13 @@ private slots:
         for (int member = 0; member < 3; ++member) {
             if (hasMajority && member != odd)
                 continue;
-            QVERIFY(saveSnapshot(member, pathOf(member)));
+            QVERIFY(saveSnapshot(member, pathOf(member)) && w->trigger("cluster.showBoard"));
             EtcdServer reader;
             QVERIFY(reader.start() && reader.restoreFrom(pathOf(member)));
             QCOMPARE(keysOf(reader), keysOf(cluster.at(member)));
             lost -= keysOf(reader);
         }
-        QVERIFY(w->trigger("cluster.showBoard"));
+        QVERIFY(w->says("findingStep", "Find Differing Keys"));
         if (hasMajority) {
             replace(cluster.at(odd));
         } else {
@@ -159,7 +159,8 @@ private:
 
     [[nodiscard]] bool saveSnapshot(int member, const QString &path) const
     {
-        if (!w->trigger("maintenance.snapshot") || !w->has("snapshotOfMember"))
+        if (!w->says("findingStep", "Save Snapshot") || !w->click("findingStep") ||
+            !w->has("snapshotOfMember"))
             return false;
         for (QPushButton *button : w->part("snapshotSource")->findChildren<QPushButton *>()) {
             if (button->text().toUtf8() == nameOf(member))

@@ -122,6 +122,8 @@ QString FindingText::button() const
         return finding.isFolder ? tr("Watch Folder") : tr("Watch Key");
     case Step::OpenKey:
         return tr("Open Key");
+    case Step::SaveSnapshot:
+        return tr("Save Snapshot…");
     case Step::FindDifferingKeys:
         return tr("Find Differing Keys…");
     case Step::ShowDowngrade:

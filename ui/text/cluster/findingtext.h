@@ -28,6 +28,7 @@ public:
         Compact,
         Watch,
         OpenKey,
+        SaveSnapshot,
         FindDifferingKeys,
         ShowDowngrade,
         Defragment,

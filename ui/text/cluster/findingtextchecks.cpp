@@ -276,20 +276,26 @@ FindingText FindingText::ofDivergence(const ClusterFinding &finding, const Clust
     if (finding.kind == ClusterFinding::Kind::HashesDiffer)
         evidence.prepend(tr("Their hashes differ at revision %1.").arg(formatNumber(state.hashes.at.value)) +
                          u' ');
+    const Divergence divergence = Divergence::of(state);
+    const auto isUnsaved = [&divergence](const MemberState &one) {
+        return divergence.includes(one.member.id) && !one.member.isLearner && !one.hasSnapshot();
+    };
+    const Step step =
+        std::ranges::any_of(state.members, isUnsaved) ? Step::SaveSnapshot : Step::FindDifferingKeys;
     if (finding.memberId == 0)
         return {state.voterCount() <= 3 ? tr("No two members are known to have the same data.")
                                         : tr("No majority of the members has the same data."),
                 evidence + u' ' +
                     tr("Save a snapshot of each member first, and replace none. Then find the differing "
                        "keys, and restore the cluster from the best snapshot."),
-                Step::FindDifferingKeys};
+                step};
     return {
         tr("%1 has different data than the other members.").arg(MemberText::name(state, finding.memberId)),
         evidence + u' ' +
             tr("Save a snapshot of it first, and find the differing keys. If the majority is right, replace "
                "this member. Otherwise restore the cluster from that snapshot, after you have saved one of "
                "another member too."),
-        Step::FindDifferingKeys};
+        step};
 }
 
 FindingText FindingText::ofCorruption(const ClusterFinding &finding, const ClusterState &state)
