@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/steadytime.h"
+#include "core/cluster/clustermonitor.h"
 #include "core/cluster/findings.h"
 #include "core/cluster/quorum.h"
+#include "core/net/networkaccess.h"
 #include "core/playground/playground.h"
 #include "core/playground/playgroundmember.h"
 #include "tests/bench/workspacebench.h"
@@ -128,8 +130,15 @@ void measureHidden(QJsonObject &figures)
     bench.live(20'000);
     const double before = bytes();
     const qint64 index = workspace.state().members.at(0).appliedIndex();
+    const QSignalSpy metricsReads(bench.session.monitor(), &ClusterMonitor::metricsRead);
+    const QSignalSpy requests(&bench.session.network(), &NetworkAccess::operationStarted);
     bench.live(60'000);
     figures[u"hidden_kb"] = (bytes() - before) / 1'000;
+    figures[u"hidden_requests"] = requests.size();
+    // A member that answers late, as on a busy machine, makes the tab read all metrics four times as often.
+    figures[u"hidden_metrics_reads"] = metricsReads.size();
+    figures[u"hidden_late_members"] = qint64(std::ranges::count_if(
+        workspace.state().members, [](const MemberState &one) { return one.lateAt != 0; }));
     figures[u"hidden_entries"] = workspace.state().members.at(0).appliedIndex() - index;
     bench.begin();
     cluster.at((leader + 1) % 3).freeze();
