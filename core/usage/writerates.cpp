@@ -15,7 +15,6 @@
 #include <memory>
 #include <optional>
 #include <string_view>
-#include <tuple>
 #include <vector>
 
 namespace etcdscope {
@@ -62,15 +61,22 @@ struct RecentWrites
 {
     const WriteCounter *counter = nullptr;
     bool isFolder = false;
-    WriteCount count = {};
-
-    [[nodiscard]] auto byBytes() const { return std::tuple(count.bytes, count.changes(), specificity()); }
-    [[nodiscard]] auto byChanges() const { return std::tuple(count.changes(), count.bytes, specificity()); }
-
-private:
-    /// Breaks ties: a key or a deep folder ranks above a parent folder with the same counts.
-    [[nodiscard]] size_t specificity() const { return 2 * counter->name.size() + (isFolder ? 0 : 1); }
+    qint64 bytes = 0;
+    qint64 changes = 0;
+    size_t specificity = 0; ///< breaks ties: a key or a deep folder ranks above a parent with the same counts
 };
+
+bool hasMoreBytes(const RecentWrites &a, const RecentWrites &b)
+{
+    if (a.bytes != b.bytes)
+        return a.bytes > b.bytes;
+    return a.changes != b.changes ? a.changes > b.changes : a.specificity > b.specificity;
+}
+
+bool hasMoreChanges(const RecentWrites &a, const RecentWrites &b)
+{
+    return a.changes != b.changes ? a.changes > b.changes : hasMoreBytes(a, b);
+}
 
 } // namespace
 
@@ -276,11 +282,13 @@ WriteRate WriteRates::Private::rateOf(const WriteCounter &counter, bool isFolder
 std::vector<RecentWrites> WriteRates::Private::recentWrites(qint64 time) const
 {
     std::vector<RecentWrites> found;
+    found.reserve(keyCounters + folderCounters);
     for (const bool isFolder : {true, false}) {
         (isFolder ? folders : keys).visit([&](const WriteCounter &counter) {
             const WriteCount sum = counter.minute.sum(time);
             if (sum.changes() > 0 && (isFolder || sum.writes > 1 || counter.facts.undeleted.puts > 0))
-                found.push_back({&counter, isFolder, sum});
+                found.push_back({&counter, isFolder, sum.bytes, sum.changes(),
+                                 2 * counter.name.size() + (isFolder ? 0 : 1)});
         });
     }
     return found;
@@ -387,14 +395,16 @@ std::vector<WriteRate> WriteRates::topWriters(size_t most, qint64 now) const
 {
     std::vector<RecentWrites> recent = d->recentWrites(d->elapsedAt(now));
     const auto end = recent.begin() + std::ptrdiff_t(std::min(most, recent.size()));
-    std::ranges::partial_sort(recent, end, std::greater(), &RecentWrites::byBytes);
+    std::partial_sort(recent.begin(), end, recent.end(), hasMoreBytes);
     std::vector<RecentWrites> best(recent.begin(), end);
-    std::ranges::partial_sort(recent, end, std::greater(), &RecentWrites::byChanges);
-    for (auto one = recent.begin(); one != end; ++one) {
-        if (std::ranges::find(best, one->counter, &RecentWrites::counter) == best.end())
-            best.push_back(*one);
-    }
-    std::ranges::stable_sort(best, std::greater(), &RecentWrites::byBytes);
+    std::partial_sort(recent.begin(), end, recent.end(), hasMoreChanges);
+    best.insert(best.end(), recent.begin(), end);
+    // The name brings the two entries of a counter together, even among equal counts.
+    std::sort(best.begin(), best.end(), [](const RecentWrites &a, const RecentWrites &b) {
+        return hasMoreBytes(a, b) || (!hasMoreBytes(b, a) && a.counter->name < b.counter->name);
+    });
+    const auto duplicates = std::ranges::unique(best, {}, &RecentWrites::counter);
+    best.erase(duplicates.begin(), duplicates.end());
     std::vector<WriteRate> rates;
     rates.reserve(best.size());
     for (const RecentWrites &one : best)
