@@ -127,7 +127,8 @@ void measureHidden(QJsonObject &figures)
             sum += wire.bytesToClient() + wire.bytesToServer();
         return double(sum);
     };
-    bench.live(20'000);
+    // A first answer includes the TLS handshake. If that makes it late, the first minute is not idle.
+    bench.live(65'000);
     const double before = bytes();
     const qint64 index = workspace.state().members.at(0).appliedIndex();
     const QSignalSpy metricsReads(bench.session.monitor(), &ClusterMonitor::metricsRead);
