@@ -4083,10 +4083,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Ein Peer von %1 gehört zu einem anderen Cluster</translation>
     </message>
     <message>
-        <source>Their cluster IDs differ. Check the peer URLs and --initial-cluster-token. If a member was started as a new cluster by mistake, remove it and add it again with an empty data directory.</source>
-        <translation>Die Cluster-IDs unterscheiden sich. Prüfen Sie die Peer-URLs und --initial-cluster-token. Wurde ein Member versehentlich als neuer Cluster gestartet, entfernen Sie ihn und fügen Sie ihn mit leerem Datenverzeichnis erneut hinzu.</translation>
-    </message>
-    <message>
         <source>%1 reports a peer certificate that is not valid</source>
         <translation>%1 meldet ein ungültiges Peer-Zertifikat</translation>
     </message>
@@ -4149,10 +4145,6 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>You revoked the lease of %1</source>
         <translation>Sie haben eine Lease widerrufen: %1</translation>
-    </message>
-    <message>
-        <source>It cannot rejoin with its old data. If another member starts with --force-new-cluster, remove that flag first. Then add this member again with etcdctl member add, and start it with an empty data directory and --initial-cluster-state=existing.</source>
-        <translation>Mit seinen alten Daten kann der Member nicht wieder beitreten. Wenn ein anderer Member mit --force-new-cluster startet, entfernen Sie zuerst dieses Flag. Fügen Sie diesen Member dann mit etcdctl member add wieder hinzu und starten Sie ihn mit leerem Datenverzeichnis und --initial-cluster-state=existing.</translation>
     </message>
     <message>
         <source>%1 was started with --force-new-cluster</source>
@@ -4221,6 +4213,30 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Check its fatal errors, its memory limit and its liveness probe.</source>
         <translation>Prüfen Sie seine fatalen Fehler, sein Speicherlimit und seine Liveness-Probe.</translation>
+    </message>
+    <message>
+        <source>It cannot rejoin with its old data. If another member starts with --force-new-cluster, remove that flag first. Then add this member again with etcdctl member add, and start it with an empty data directory and --initial-cluster-state=existing. Keep the old directory.</source>
+        <translation>Mit seinen alten Daten kann der Member nicht wieder beitreten. Wenn ein anderer Member mit --force-new-cluster startet, entfernen Sie zuerst dieses Flag. Fügen Sie diesen Member dann mit etcdctl member add wieder hinzu und starten Sie ihn mit leerem Datenverzeichnis und --initial-cluster-state=existing. Bewahren Sie das alte Verzeichnis auf.</translation>
+    </message>
+    <message>
+        <source>Their cluster IDs differ. Check the peer URLs and --initial-cluster-token. If a member was started as a new cluster by mistake, save a snapshot of it, because clients may have written there. Then stop it, remove it from the real cluster, and add it again with an empty data directory.</source>
+        <translation>Die Cluster-IDs unterscheiden sich. Prüfen Sie die Peer-URLs und --initial-cluster-token. Wurde ein Member versehentlich als neuer Cluster gestartet, speichern Sie einen Snapshot von ihm, denn Clients können dort geschrieben haben. Stoppen Sie ihn dann, entfernen Sie ihn aus dem echten Cluster und fügen Sie ihn mit leerem Datenverzeichnis erneut hinzu.</translation>
+    </message>
+    <message>
+        <source>The WAL of %1 is damaged</source>
+        <translation>Das WAL von %1 ist beschädigt</translation>
+    </message>
+    <message>
+        <source>A restart does not help. Keep its data directory, and check its disk. While the others have a quorum, save a snapshot of one, and use Replace Member on the Cluster page.</source>
+        <translation>Ein Neustart hilft nicht. Bewahren Sie sein Datenverzeichnis auf und prüfen Sie seinen Datenträger. Solange die anderen ein Quorum haben, speichern Sie von einem einen Snapshot und wählen Sie „Member ersetzen“ auf der Seite „Cluster“.</translation>
+    </message>
+    <message>
+        <source>%1 kept timing out while it waited for entries from a peer</source>
+        <translation>Bei %1 kam es wiederholt zu Timeouts beim Warten auf Einträge eines Peers</translation>
+    </message>
+    <message>
+        <source>It reconnected each time. Check whether the link between them drops large packets (MTU), and whether that peer is overloaded.</source>
+        <translation>Er hat sich jedes Mal neu verbunden. Prüfen Sie, ob die Verbindung zwischen beiden große Pakete verwirft (MTU) und ob dieser Peer überlastet ist.</translation>
     </message>
 </context>
 <context>
@@ -5940,10 +5956,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>%1 antwortet oft verspätet.</translation>
     </message>
     <message>
-        <source>%1 of its last answers to this computer were over %2 late, while another member answered promptly. Check its CPU and its network.</source>
-        <translation>%1 seiner letzten Antworten an diesen Computer kamen über %2 zu spät, während ein anderer Member sofort antwortete. Prüfen Sie seine CPU und sein Netzwerk.</translation>
-    </message>
-    <message>
         <source>It is the leader, so it slows the whole cluster. Move the leader to another member.</source>
         <translation>Er ist der Leader und bremst daher den ganzen Cluster. Übergeben Sie die Leader-Rolle an einen anderen Member.</translation>
     </message>
@@ -6163,6 +6175,18 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Clients and peers that use the member list cannot connect there. Advertise an address that they can reach, and use this one only to listen on.</source>
         <translation>Clients und Peers, die die Member-Liste verwenden, können sich dorthin nicht verbinden. Geben Sie eine für sie erreichbare Adresse bekannt und verwenden Sie diese nur zum Lauschen.</translation>
+    </message>
+    <message>
+        <source>Save Snapshot…</source>
+        <translation>Snapshot speichern…</translation>
+    </message>
+    <message>
+        <source>If nothing compacts regularly, set --auto-compaction-retention.</source>
+        <translation>Wenn nichts regelmäßig kompaktiert, setzen Sie --auto-compaction-retention.</translation>
+    </message>
+    <message>
+        <source>%1 of its last answers to this computer were over %2 late, while another member answered promptly. Check its disk, its CPU and its network.</source>
+        <translation>%1 seiner letzten Antworten an diesen Computer kamen über %2 zu spät, während ein anderer Member sofort antwortete. Prüfen Sie seinen Datenträger, seine CPU und sein Netzwerk.</translation>
     </message>
 </context>
 <context>
@@ -6704,25 +6728,6 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, 1, wenn nicht, 2 nach einem 
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>%1 passed</source>
-        <comment>a number of checks</comment>
-        <translation>%1 bestanden</translation>
-    </message>
-    <message>
-        <source>%1 failed</source>
-        <comment>a number of checks</comment>
-        <translation>%1 fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>%1 incomplete</source>
-        <comment>a number of checks</comment>
-        <translation>%1 unvollständig</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>, </translation>
     </message>
     <message>
         <source>Every member and every endpoint of this connection must be reachable, also on a new TLS connection. No member may keep restarting, or run out of open files.</source>
@@ -28772,6 +28777,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Without a quorum, no member can be removed. Repair the missing members first.</source>
         <translation>Ohne Quorum lässt sich kein Member entfernen. Reparieren Sie zuerst die fehlenden Member.</translation>
+    </message>
+    <message>
+        <source>Its data could not be compared with that of the others, so keep its data directory.</source>
+        <translation>Seine Daten konnten nicht mit denen der anderen verglichen werden. Bewahren Sie daher sein Datenverzeichnis auf.</translation>
     </message>
 </context>
 <context>

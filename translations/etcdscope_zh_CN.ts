@@ -4058,10 +4058,6 @@ Try &apos;%1 --help&apos;.
         <translation>%1 的一个 Peer 属于另一个集群</translation>
     </message>
     <message>
-        <source>Their cluster IDs differ. Check the peer URLs and --initial-cluster-token. If a member was started as a new cluster by mistake, remove it and add it again with an empty data directory.</source>
-        <translation>两者的集群 ID 不同。请检查 Peer URL 和 --initial-cluster-token。如果某个成员被误启动为新集群，请将其移除，再用空的数据目录重新添加。</translation>
-    </message>
-    <message>
         <source>%1 reports a peer certificate that is not valid</source>
         <translation>%1 报告 Peer 证书无效</translation>
     </message>
@@ -4124,10 +4120,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>You revoked the lease of %1</source>
         <translation>你吊销了 %1的租约</translation>
-    </message>
-    <message>
-        <source>It cannot rejoin with its old data. If another member starts with --force-new-cluster, remove that flag first. Then add this member again with etcdctl member add, and start it with an empty data directory and --initial-cluster-state=existing.</source>
-        <translation>它无法使用旧数据重新加入。如果其他成员启动时带有 --force-new-cluster，请先删除该参数。然后用 etcdctl member add 重新添加此成员，并使用空数据目录和 --initial-cluster-state=existing 启动它。</translation>
     </message>
     <message>
         <source>%1 was started with --force-new-cluster</source>
@@ -4196,6 +4188,30 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Check its fatal errors, its memory limit and its liveness probe.</source>
         <translation>请检查其致命错误、内存限制和存活探针。</translation>
+    </message>
+    <message>
+        <source>It cannot rejoin with its old data. If another member starts with --force-new-cluster, remove that flag first. Then add this member again with etcdctl member add, and start it with an empty data directory and --initial-cluster-state=existing. Keep the old directory.</source>
+        <translation>它无法使用旧数据重新加入。如果其他成员启动时带有 --force-new-cluster，请先删除该参数。然后用 etcdctl member add 重新添加此成员，并使用空数据目录和 --initial-cluster-state=existing 启动它。请保留旧目录。</translation>
+    </message>
+    <message>
+        <source>Their cluster IDs differ. Check the peer URLs and --initial-cluster-token. If a member was started as a new cluster by mistake, save a snapshot of it, because clients may have written there. Then stop it, remove it from the real cluster, and add it again with an empty data directory.</source>
+        <translation>两者的集群 ID 不同。请检查 Peer URL 和 --initial-cluster-token。如果某个成员被误启动为新集群，请先保存它的快照，因为客户端可能已向其写入。然后停止它，将其从真正的集群中移除，再用空的数据目录重新添加。</translation>
+    </message>
+    <message>
+        <source>The WAL of %1 is damaged</source>
+        <translation>%1 的 WAL 已损坏</translation>
+    </message>
+    <message>
+        <source>A restart does not help. Keep its data directory, and check its disk. While the others have a quorum, save a snapshot of one, and use Replace Member on the Cluster page.</source>
+        <translation>重启无济于事。请保留其数据目录，并检查其磁盘。在其他成员仍有法定人数时，请保存其中一个成员的快照，然后使用“集群”页面上的“替换成员”。</translation>
+    </message>
+    <message>
+        <source>%1 kept timing out while it waited for entries from a peer</source>
+        <translation>%1 等待 Peer 的条目时反复超时</translation>
+    </message>
+    <message>
+        <source>It reconnected each time. Check whether the link between them drops large packets (MTU), and whether that peer is overloaded.</source>
+        <translation>它每次都重新建立了连接。请检查两者之间的链路是否丢弃大数据包（MTU），以及该 Peer 是否过载。</translation>
     </message>
 </context>
 <context>
@@ -5908,10 +5924,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
         <translation>%1 经常延迟响应。</translation>
     </message>
     <message>
-        <source>%1 of its last answers to this computer were over %2 late, while another member answered promptly. Check its CPU and its network.</source>
-        <translation>它最近对本机的响应中有 %1 次延迟超过 %2，而另一个成员响应及时。请检查其 CPU 和网络。</translation>
-    </message>
-    <message>
         <source>It is the leader, so it slows the whole cluster. Move the leader to another member.</source>
         <translation>它是 Leader，因此会拖慢整个集群。请将 Leader 转移到其他成员。</translation>
     </message>
@@ -6131,6 +6143,18 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
     <message>
         <source>Clients and peers that use the member list cannot connect there. Advertise an address that they can reach, and use this one only to listen on.</source>
         <translation>使用成员列表的客户端和其他成员无法连接该地址。请公布一个它们能访问的地址，此地址仅用于监听。</translation>
+    </message>
+    <message>
+        <source>Save Snapshot…</source>
+        <translation>保存快照…</translation>
+    </message>
+    <message>
+        <source>If nothing compacts regularly, set --auto-compaction-retention.</source>
+        <translation>如果没有定期压缩，请设置 --auto-compaction-retention。</translation>
+    </message>
+    <message>
+        <source>%1 of its last answers to this computer were over %2 late, while another member answered promptly. Check its disk, its CPU and its network.</source>
+        <translation>它最近对本机的响应中有 %1 次延迟超过 %2，而另一个成员响应及时。请检查其磁盘、CPU 和网络。</translation>
     </message>
 </context>
 <context>
@@ -6671,25 +6695,6 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error or if the
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1 passed</source>
-        <comment>a number of checks</comment>
-        <translation>%1 项通过</translation>
-    </message>
-    <message>
-        <source>%1 failed</source>
-        <comment>a number of checks</comment>
-        <translation>%1 项失败</translation>
-    </message>
-    <message>
-        <source>%1 incomplete</source>
-        <comment>a number of checks</comment>
-        <translation>%1 项不完整</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
     </message>
     <message>
         <source>Every member and every endpoint of this connection must be reachable, also on a new TLS connection. No member may keep restarting, or run out of open files.</source>
@@ -28531,6 +28536,10 @@ Not available: %2</source>
     <message>
         <source>Without a quorum, no member can be removed. Repair the missing members first.</source>
         <translation>没有法定人数时无法移除成员。请先修复缺失的成员。</translation>
+    </message>
+    <message>
+        <source>Its data could not be compared with that of the others, so keep its data directory.</source>
+        <translation>无法将它的数据与其他成员比较，因此请保留其数据目录。</translation>
     </message>
 </context>
 <context>
