@@ -12,20 +12,21 @@ namespace etcdscope {
 
 namespace {
 
-/// Returns the member's first https peer URL that can lead to it from this computer; empty = there is none.
-QUrl peerUrlToCheck(const MemberState &member, const ClusterState &state)
+bool answersAtOwnLocalAddress(const MemberState &member)
 {
-    // A loopback peer URL is used only if the cluster runs on this computer. Behind a port-forward, it would
-    // lead to an unrelated local server. A hidden page stops proving that, so an earlier certificate counts
-    // too.
-    const bool isClusterLocal = std::ranges::any_of(state.members, [](const MemberState &one) {
-        return !one.ownEndpoint.isEmpty() && !isNetworkAddress(one.ownEndpoint.toString());
-    });
+    return !member.ownEndpoint.isEmpty() && !isNetworkAddress(member.ownEndpoint.toString());
+}
+
+/// Returns the member's first https peer URL that can lead to it from this computer; empty = there is none.
+/// A loopback peer URL is used only if the cluster runs on this computer. Behind a port-forward, it would
+/// lead to an unrelated local server.
+QUrl peerUrlToCheck(const MemberState &member, bool isClusterLocal)
+{
     for (const QString &text : member.member.peerUrls.mid(0, maxMemberUrls)) {
         QUrl url(text, QUrl::StrictMode);
         const bool hasHost = !url.host().isEmpty() && !isWildcardAddress(text);
         const bool isTlsAddress = url.scheme() == u"https" && url.port() > 0 && hasHost;
-        if (isTlsAddress && (isClusterLocal || member.peerCertificate || isNetworkAddress(text)))
+        if (isTlsAddress && (isClusterLocal || isNetworkAddress(text)))
             return url;
     }
     return {};
@@ -51,6 +52,7 @@ void PeerCertificateChecks::checkDueMembers()
     // Check nothing while no member answers, because this computer's network is then the likelier cause.
     if (!m_connect || std::ranges::none_of(m_state.members, &MemberState::isKnownToRun))
         return;
+    m_isClusterLocal = m_isClusterLocal || std::ranges::any_of(m_state.members, answersAtOwnLocalAddress);
     for (const MemberState &member : m_state.members) {
         const quint64 id = member.member.id;
         if (member.reach == MemberState::Reach::Asking || member.member.name.isEmpty())
@@ -60,13 +62,13 @@ void PeerCertificateChecks::checkDueMembers()
         // an expired peer certificate takes effect.
         const auto silence =
             member.error && !member.isKnownToRun() ? std::optional(member.error->kind) : std::nullopt;
-        const qint64 minutes = member.hasExpiredPeerCertificate()   ? 1
-                               : hasExpiringPeerCertificate(member) ? 10
-                                                                    : 60;
+        const qint64 minutes = member.hasExpiredPeerCertificate()                      ? 1
+                               : check.hasFailed || hasExpiringPeerCertificate(member) ? 10
+                                                                                       : 60;
         if (check.time != 0 && silence == check.silence &&
             steadyNow() - check.time < minutes * DiskTrend::slowDiskWindowMilliseconds())
             continue;
-        const QUrl url = peerUrlToCheck(member, m_state);
+        const QUrl url = peerUrlToCheck(member, m_isClusterLocal);
         if (url.isEmpty())
             continue;
         check.time = steadyNow();
@@ -74,6 +76,7 @@ void PeerCertificateChecks::checkDueMembers()
         check.call = m_connect(url).then(this, [this, id](const Result<CertificateDate> &seen) {
             if (MemberState *const owner = m_state.find(id); owner && seen)
                 owner->peerCertificate = *seen;
+            m_checks[id].hasFailed = !seen && seen.error().kind == ErrorKind::Network;
             emit peerCertificateChecked();
         });
     }

@@ -44,9 +44,11 @@ private:
         Call<CertificateDate> call;
         qint64 time = 0;                  ///< from steadyNow(); 0 = it is due
         std::optional<ErrorKind> silence; ///< how the client port failed at this check
+        bool hasFailed = false;           ///< the handshake showed no certificate
     };
 
     const Connect m_connect;
+    bool m_isClusterLocal = false; // remembered, because a hidden page stops proving it
     ClusterState &m_state;
     std::map<quint64, Check> m_checks; // by member
 };

@@ -42,8 +42,10 @@ Result<CertificateDate> firstToExpire(QList<QSslCertificate> chain)
     };
     if (chain.size() > 1 && chain.last().isSelfSigned()) // the peers use their own copy of the root
         chain.removeLast();
-    if (chain.isEmpty() || chain.first().isNull() || isAutomatic(chain.first()))
+    if (chain.isEmpty() || chain.first().isNull())
         return Error{.kind = ErrorKind::Network};
+    if (isAutomatic(chain.first()))
+        return Error{.kind = ErrorKind::Unsupported};
     const QSslCertificate first = std::ranges::min(chain, {}, &QSslCertificate::expiryDate);
     return CertificateDate{.subject = first.subjectDisplayName(), .end = first.expiryDate()};
 }
