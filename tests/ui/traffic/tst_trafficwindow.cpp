@@ -224,7 +224,10 @@ private:
     /// The number in the second column of the row with this name; 0 if there is none.
     [[nodiscard]] double number(const char *list, const char *name) const
     {
-        const QAbstractItemModel &model = *w->part<QAbstractItemView>(list)->model();
+        const auto *const view = w->part<QAbstractItemView>(list); // it is hidden until it has rows
+        if (!view)
+            return 0;
+        const QAbstractItemModel &model = *view->model();
         const QModelIndexList rows =
             model.match(model.index(0, 0), Qt::DisplayRole, QString::fromLatin1(name), 1, Qt::MatchExactly);
         return rows.isEmpty() ? 0 : rows.first().siblingAtColumn(1).data().toString().remove(u',').toDouble();

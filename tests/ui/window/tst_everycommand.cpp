@@ -169,6 +169,8 @@ class TestEveryCommand : public QObject, TargetFixture
                 rows += textOf(row);
             return wordsIn(rows).size() == 3;
         };
+        if (auto *const filter = part<QLineEdit>("eventFilter")) // Hide This Key adds to it
+            filter->clear();
         if (watches().size() == 1 && hasEvents())
             return true;
         while (sources->model()->rowCount() > 1) {

@@ -88,7 +88,7 @@ private slots:
         QVERIFY(w->says("checksToggle", "passed") && !w->has("clusterMap") && !w->has("clusterHealth"));
         QVERIFY(!w->part("clusterCharts")->accessibleDescription().contains(u"Peer RTT"));
         QVERIFY(w->click("chartsAll"));
-        QCOMPARE(w->part("clusterCharts")->accessibleDescription().count(u'\n'), 11);
+        ETCDSCOPE_SOON(w->part("clusterCharts")->accessibleDescription().count(u'\n') == 11);
 
         bool fits = true;
         for (int i = 0; i < 100 && fits; ++i)
