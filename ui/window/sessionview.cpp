@@ -323,13 +323,13 @@ void SessionView::buildLayout()
         m_recovery = new RecoveryBars(m_openTabs, *files, this);
         middle->addWidget(m_recovery);
     }
-    middle->addWidget(m_bar);
+    middle->addWidget(m_splitter, 1);
+    middle->addWidget(m_bar); // below the page, so that a message moves no row
     auto *reason = new MessageBar(this); // for panels without a place of their own
     reason->setObjectName(QStringLiteral("session.reason"));
     m_actions.explainIn(this, reason);
     connect(m_stack, &QStackedWidget::currentChanged, reason, &MessageBar::dismiss);
     middle->addWidget(reason);
-    middle->addWidget(m_splitter, 1);
     m_frame = {m_rail, newLine(this, Qt::Vertical), newLine(this), m_statusLine};
     auto *upper = new QHBoxLayout;
     upper->setSpacing(0);
