@@ -6,6 +6,7 @@
 #include "core/session/session.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/keysworkspace.h"
+#include "ui/keys/parts/keynavigator.h"
 #include "ui/window/sessionview.h"
 
 #include <chrono>
@@ -56,6 +57,7 @@ void Arrival::followKeys(Link *link)
 {
     const LiveFeed *const feed = &link->keys().feed();
     connect(feed, &LiveFeed::stateChanged, this, &Arrival::proceed);
+    connect(feed, &LiveFeed::firstRows, this, &Arrival::proceed);
     connect(feed, &LiveFeed::positionChanged, this, &Arrival::proceed);
     proceed();
 }
@@ -89,21 +91,24 @@ void Arrival::operationFinished(const Operation &operation)
 void Arrival::proceed()
 {
     Link *const first = m_view.session().firstLink();
-    // Later it would take the selection away from somebody who has begun to work.
-    const bool showsKeptKeys = m_key && first && first->keys().feed().isFromCache();
-    if (m_done || !(isThere() || showsKeptKeys))
-        return;
     auto *const keys = qobject_cast<KeysWorkspace *>(m_view.workspace("keys"));
+    if (m_done || !first || !keys)
+        return;
+    // The key opens with the first rows. Later it would take away the key that the user has opened meanwhile.
+    if (m_key && (isThere() || first->keys().index().rowCount(rootDirectory) > 0)) {
+        const QByteArray key = *std::exchange(m_key, std::nullopt);
+        const bool hasTyped = keys->openView().navigator().location().origin == Location::Origin::TypedName;
+        // As the first row it may be open already, and going there again would close its history.
+        if (!hasTyped && keys->current().key() != key)
+            keys->goToKey(key);
+    }
     if (!isThere())
-        return keys->goToKey(*std::exchange(m_key, std::nullopt));
+        return;
     m_done = true;
     for (const QByteArray &prefix : m_expand)
         keys->openView().openDirectory(prefix, false);
     for (const QByteArray &prefix : m_expandChildren)
         keys->openView().openDirectory(prefix, true);
-    // As the first row it may be open already, and going there again would close its history.
-    if (m_key && keys->current().key() != *m_key)
-        keys->goToKey(*m_key);
     restartQuiet();
 }
 
