@@ -346,7 +346,7 @@ QString DeleteSheet::factsText() const
         facts += tr("Everything in the directories is deleted, even if it changed after %1. This includes "
                     "hidden keys (names starting with “_”), which cannot be restored.")
                      .arg(at);
-    else
+    else if (plan->size() > 1)
         facts += tr("Keys that change in the meantime are skipped.");
     if (plan->hasUnknownLeases())
         facts += tr("Some of the keys may have a lease. The leases are not revoked.");
@@ -359,7 +359,8 @@ QString DeleteSheet::factsText() const
     if (m_whole->isChecked()) {
         facts += tr("Each directory is deleted atomically.");
     } else if (!features.transactions) {
-        facts += tr("Keys are deleted one by one. Other clients may see a partial result.");
+        if (plan->size() > 1)
+            facts += tr("Keys are deleted one by one. Other clients may see a partial result.");
         if (plan->directories() > 0)
             facts += tr("Directories are deleted last. A directory with hidden keys (names starting with "
                         "“_”) or new keys is kept.");

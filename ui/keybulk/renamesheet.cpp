@@ -398,7 +398,7 @@ void RenameSheet::showFacts()
         const QString at = positionText(m_store.features(), plan->position().value);
         if (plan->size() == 0)
             facts += tr("No keys are left at %1.").arg(at);
-        else
+        else if (plan->size() > 1)
             facts += tr("Keys that change in the meantime are skipped. Existing keys are never overwritten.");
         if (!m_preview->fitsJournal()) {
             facts += tr("This cannot be undone or staged: the values are too large to keep.");
@@ -408,17 +408,18 @@ void RenameSheet::showFacts()
             facts += tr("Keys keep their leases.");
         else if (plan->leasedKeys() > 0)
             facts += tr("%Ln key(s) with a lease will keep it.", nullptr, int(plan->leasedKeys()));
-        if (m_lookedUp && m_targets->steps() == 1)
+        if (plan->size() > 1 && m_lookedUp && m_targets->steps() == 1)
             facts += tr("Will be applied in one transaction.");
-        else if (!m_lookedUp && m_mapping && !m_targets)
+        else if (plan->size() > 1 && !m_lookedUp && m_mapping && !m_targets)
             facts += tr("Checking new names…");
     }
     m_facts->setText(facts.join(QLatin1Char('\n')));
+    m_facts->setVisible(!facts.isEmpty());
     m_undoNote->setWriteSize(isReady() ? m_preview->bytesInJournal() : 0);
     const qint64 occupied = m_lookedUp ? qint64(m_targets->occupied().size()) : 0;
     const int steps = m_lookedUp ? m_targets->steps() : 0;
     m_skip->setText(tr("&Skip %Ln key(s) whose new name is taken", nullptr, int(occupied)));
-    m_skip->setVisible(occupied > 0);
+    m_skip->setVisible(occupied > 0 && m_preview->plan()->size() > 1);
     // On a remote link, the size of the steps follows its speed.
     m_consent->setText(isReady() && m_preview->fitsJournal() && !m_store.linkSpeed().isRemote
                            ? tr("Run in %n step(s). &Other clients may see a partial result.", nullptr, steps)
