@@ -314,6 +314,8 @@ void ValueEditor::updateDetection()
         m_bar->setRemark(tr("formatting…"));
     else if (m_viewer.id != hexViewer && shownText()->isLoading())
         m_bar->setRemark(tr("loading %1 %").arg(shownText()->loadedPercent()));
+    else if (m_document.bytes().startsWith("\xef\xbb\xbf")) // it is invisible, and many parsers reject it
+        m_bar->setRemark(tr("Begins with a byte order mark"));
     else
         m_bar->setRemark(m_reader->decoded().subject);
     updateText();
