@@ -19,8 +19,6 @@ KeyFacts::KeyFacts(KeySpace &keys, QWidget *page)
     , m_label(new FactsLabel(page))
 {
     m_label->setObjectName(QStringLiteral("keyFacts"));
-    m_label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_label->setMinimumWidth(6 * m_label->fontMetrics().height());
     connect(m_label, &FactsLabel::linkClicked, this, [this](qint64 revision) {
         if (m_entry)
             Workspace::lead(m_label, ToPast{.item = m_entry->key, .revision = revision});

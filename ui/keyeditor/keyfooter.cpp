@@ -52,28 +52,27 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const CommandPlace
     , m_formats(new QHBoxLayout)
     , m_note(new CutLabel(this))
     , m_status(new CutLabel(this))
+    , m_discard(new QPushButton(tr("Discard"), this))
+    , m_stage(new QPushButton(tr("Stage"), this))
 {
     setObjectName(QStringLiteral("keyFooter"));
     m_note->setObjectName(QStringLiteral("keyNote"));
     m_status->setObjectName(QStringLiteral("keyTextStatus"));
     m_status->setForegroundRole(QPalette::PlaceholderText);
     m_status->setCursor(Qt::PointingHandCursor);
-    auto *const revert = new QPushButton(tr("Discard"), this);
-    revert->setObjectName(QStringLiteral("revertButton"));
+    m_discard->setObjectName(QStringLiteral("revertButton"));
     auto *const save = new QPushButton(tr("Save…"), this);
     save->setObjectName(QStringLiteral("saveButton"));
     setButtonRole(*save, ButtonRole::Main);
-    auto *const stage = new QPushButton(tr("Stage"), this);
-    stage->setObjectName(QStringLiteral("stageButton"));
+    m_stage->setObjectName(QStringLiteral("stageButton"));
     parts().addWidget(m_note, 100); // up to the width of its text; the format gets the rest
     parts().addWidget(m_status, 100);
     parts().addLayout(m_formats, 1);
-    parts().addWidget(revert);
-    parts().addWidget(stage);
+    parts().addWidget(m_discard);
+    parts().addWidget(m_stage);
     parts().addWidget(save);
-    follow(*revert, *actions.actionAt(CommandPlace::Discard));
-    setTabOrder(revert, stage);
-    follow(*stage, *actions.actionAt(CommandPlace::Stage));
+    follow(*m_discard, *actions.actionAt(CommandPlace::Discard));
+    follow(*m_stage, *actions.actionAt(CommandPlace::Stage));
     follow(*save, *actions.actionAt(CommandPlace::Save));
 
     m_passingTime.setSingleShot(true);
@@ -132,6 +131,9 @@ void KeyFooter::sayPassing(const QString &text)
 
 void KeyFooter::updateNote()
 {
+    const bool isEdited = m_key.draft() || m_editor->isHolding() || m_editor->isBlocked();
+    m_discard->setVisible(isEdited);
+    m_stage->setVisible(isEdited);
     m_note->setText(noteText());
     m_note->setFallback(m_key.draft() && !m_key.isWriting() ? tr("Edited") : m_note->text());
     m_note->setToolTip(plainToolTip(m_note->text()));

@@ -19,7 +19,7 @@ class ValueEditor;
 struct Draft;
 
 /// The row below a value. It says what is unsaved, or what just happened to the key, and where the cursor is.
-/// It has the buttons to discard, to stage and to save. Owned by the key page.
+/// It has Save, and with an edit also Discard and Stage. Owned by the key page.
 class KeyFooter final : public FrameRow
 {
     Q_OBJECT
@@ -67,6 +67,8 @@ private:
     QHBoxLayout *m_formats;
     CutLabel *m_note;
     CutLabel *m_status;
+    QPushButton *m_discard;
+    QPushButton *m_stage;
 };
 
 } // namespace etcdscope

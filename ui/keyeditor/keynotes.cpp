@@ -44,27 +44,18 @@ void updateChangeNote(Remark &note, const OpenKey &key)
     const SharedChange change = stage.find(key.key());
     const bool hasConflict = change && stage.isInConflict(*change);
     note.setSeverity(hasConflict ? Severity::Warning : Severity::Note);
-    if (change) {
-        const Write &write = change->write;
-        const QString text =
-            write.wanted == Write::Wanted::Value
-                ? ChangeNote::tr("Showing your staged value, which is not applied yet.")
-            : write.wanted != Write::Wanted::Gone ? ChangeNote::tr("A TTL change is staged.")
-            : write.partner.isEmpty()
-                ? ChangeNote::tr("This key is staged for deletion.")
-                : ChangeNote::tr("This key is staged to be renamed to %1.").arg(shortName(write.partner));
-        return note.setText(hasConflict ? ChangeNote::tr("%1 The change has a conflict.").arg(text) : text,
-                            ChangeNote::tr("Review"), ToStage{key.key(), api});
-    }
-    quint64 deletion = 0; // the run that the link takes back
-    if (key.state() == OpenKey::State::Absent) {
-        for (const auto &[id, run] : key.keys().journal().runs()) {
-            if (run.size() == 1 && run.at(0).key == key.key())
-                deletion = run.at(0).after || run.takenBack > 0 ? 0 : id;
-        }
-    }
-    note.setText(deletion != 0 ? ChangeNote::tr("You deleted this key.") : QString(), ChangeNote::tr("Undo"),
-                 ToUndo{deletion, api});
+    if (!change)
+        return note.setText({});
+    const Write &write = change->write;
+    const QString text =
+        write.wanted == Write::Wanted::Value
+            ? ChangeNote::tr("Showing your staged value, which is not applied yet.")
+        : write.wanted != Write::Wanted::Gone ? ChangeNote::tr("A TTL change is staged.")
+        : write.partner.isEmpty()
+            ? ChangeNote::tr("This key is staged for deletion.")
+            : ChangeNote::tr("This key is staged to be renamed to %1.").arg(shortName(write.partner));
+    note.setText(hasConflict ? ChangeNote::tr("%1 The change has a conflict.").arg(text) : text,
+                 ChangeNote::tr("Review"), ToStage{key.key(), api});
 }
 
 } // namespace etcdscope

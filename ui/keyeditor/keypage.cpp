@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keyeditor/keypage.h"
 
+#include "core/base/printable.h"
 #include "core/edit/openkey.h"
+#include "core/keys/similarnames.h"
 #include "core/session/link.h"
 #include "core/values/safefilename.h"
 #include "core/values/valuetext.h"
@@ -23,6 +25,7 @@
 #include "ui/keyeditor/timetolivepanel.h"
 #include "ui/keyeditor/typingguard.h"
 #include "ui/text/errortext.h"
+#include "ui/text/lookalikes.h"
 #include "ui/text/storetext.h"
 #include "ui/values/objecttext.h"
 #include "ui/values/valuefiles.h"
@@ -57,7 +60,6 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     , m_key(key)
     , m_target(target)
     , m_actions(actions)
-    , m_header(new FrameRow(FrameRow::Kind::Head, this))
     , m_history(newHeadButton(actions.actionAt(CommandPlace::History), this))
     , m_title(new KeyLabel(this))
     , m_facts(new KeyFacts(key.keys(), this))
@@ -71,6 +73,7 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     , m_files(new ValueFiles(openTabs, *m_editor, *m_fileMessage, this))
     , m_save(new SaveSheet(target, key.keys(), this))
     , m_notice(new EmptyView(this))
+    , m_similar(new SimilarNames(key.keys().index(), this))
     , m_footer(new KeyFooter(key, *m_editor, actions, this))
 {
     setObjectName(QStringLiteral("keyPage"));
@@ -127,6 +130,13 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
         else
             m_key.reload();
     });
+    connect(m_similar, &SimilarNames::nameSearchFinished, this, &KeyPage::showSimilarNames);
+    connect(&key.keys().feed(), &LiveFeed::stateChanged, this,
+            [this] { m_similar->start(m_similar->searchedName()); });
+    connect(m_notice, &EmptyView::linkActivated, this, [this](qsizetype index) {
+        if (const QByteArray name = m_similar->names().value(index); !name.isEmpty())
+            Workspace::lead(this, ToFolder{name, m_key.keys().store().api()}); // which also opens a key
+    });
     connect(m_save, &SaveSheet::cancelled, this, &KeyPage::backToEditor);
     connect(new TypingGuard(*m_save), &TypingGuard::typedTextIntercepted, this, &KeyPage::resumeTyping);
     connect(m_save, &SaveSheet::staged, this, [this] {
@@ -169,21 +179,14 @@ void KeyPage::buildLayout(Link &link)
     connect(m_body, &QStackedWidget::currentChanged, this, &KeyPage::bodyChanged);
     connect(m_body, &QStackedWidget::currentChanged, valueTools,
             [valueTools](int page) { valueTools->setVisible(page == EditorPage); });
-    m_header->setObjectName(QStringLiteral("keyHeader"));
-    m_header->parts().addStretch(0); // for want of tabs
-    m_header->parts().addWidget(valueTools);
-    QToolButton *const copy = newHeadButton(m_actions.actionAt(CommandPlace::CopyValue), this);
-    copy->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    m_header->parts().addWidget(copy);
-    m_header->parts().addWidget(m_history);
-    m_header->parts().addWidget(m_actions.makeMenuButton(this));
-
     m_title->setObjectName(QStringLiteral("keyTitle"));
     m_title->setSeparator(m_key.keys().index().separator());
     m_title->linkFolders();
-    FrameRow *const facts = newLocationRow(m_actions, this);
-    facts->parts().addWidget(m_title);
-    facts->parts().addWidget(m_facts->label(), 1);
+    FrameRow *const header = newLocationRow(m_actions, this);
+    header->setObjectName(QStringLiteral("keyHeader"));
+    QHBoxLayout &head = header->parts();
+    head.addWidget(m_title);
+    head.addWidget(m_facts->label(), 1);
 
     auto *const object = new ObjectPanel(m_key, this);
     auto *const stale = new Remark(QStringLiteral("keyStale"), this, Severity::Warning);
@@ -200,14 +203,17 @@ void KeyPage::buildLayout(Link &link)
         notes += m_leaseNote->bar();
     for (ExpiryPanel *const expiry : std::initializer_list<ExpiryPanel *>{m_timeToLive, m_lease}) {
         if (expiry) {
-            facts->parts().addWidget(expiry);
+            head.addWidget(expiry);
             notes += &expiry->message();
         }
     }
+    QToolButton *const copy = newHeadButton(m_actions.actionAt(CommandPlace::CopyValue), this);
+    copy->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    for (QWidget *const part : QList<QWidget *>{valueTools, copy, m_history, m_actions.makeMenuButton(this)})
+        head.addWidget(part);
     notes += {m_message, m_fileMessage, m_refusal};
     m_body->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // a new bar must not push the window
-    framePage(*this,
-              {.header = m_header, .facts = facts, .content = m_body, .notes = notes, .footer = m_footer});
+    framePage(*this, {.header = header, .content = m_body, .notes = notes, .footer = m_footer});
 
     const auto placeControls = [this, tools](ValueEditor &editor) {
         editor.lendControls(*tools, m_footer->formats());
@@ -219,7 +225,7 @@ void KeyPage::buildLayout(Link &link)
 
 void KeyPage::resizeEvent(QResizeEvent *)
 {
-    const bool isNarrow = width() < 42 * fontMetrics().height(); // the tabs need the room
+    const bool isNarrow = width() < 42 * fontMetrics().height(); // the path needs the room
     m_history->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
 }
 
@@ -295,20 +301,18 @@ void KeyPage::showNotice()
         const bool writable = m_target.refusal().isEmpty(); // nothing is offered that would be refused
         const QString search = m_hasLog ? tr("Search WAL") : QString();
         if (m_key.wasDeleted() && m_key.author() == Author::Expiry)
-            m_notice->setContent(
-                tr("Key expired"),
-                tr("Expired at %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
-                writable ? tr("Recreate…") : QString());
+            m_notice->setContent(tr("Key expired"),
+                                 tr("At %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
+                                 writable ? tr("Recreate…") : QString());
         else if (m_key.wasDeleted() && m_key.author() == Author::LeaseEnd)
             m_notice->setContent(tr("Lease ended"),
                                  tr("The key was deleted at %1. Its lease has expired or was revoked.")
                                      .arg(positionText(m_key.features(), m_key.readAt().value)),
                                  writable ? tr("Recreate…") : QString());
         else if (m_key.wasDeleted())
-            m_notice->setContent(
-                tr("Key deleted"),
-                tr("Deleted at %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
-                writable ? tr("Recreate…") : QString());
+            m_notice->setContent(tr("Key deleted"),
+                                 tr("At %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
+                                 writable ? tr("Recreate…") : QString());
         else if (const QString absence = absenceText(m_key.features().completeness); !absence.isEmpty())
             m_notice->setContent(tr("Key not found"), absence, search);
         else
@@ -331,6 +335,18 @@ void KeyPage::showNotice()
                                  errorText(m_key.error().value_or(Error())), tr("Retry"));
         break;
     }
+}
+
+void KeyPage::showSimilarNames()
+{
+    const char separator = m_key.keys().index().separator();
+    QStringList names;
+    for (const QByteArray &name : m_similar->names()) {
+        const QByteArray typed =
+            name.endsWith(separator) ? directoryNamed(m_key.key(), separator) : m_key.key();
+        names += withLookalikesMarked(printable(name), {printable(typed)});
+    }
+    m_notice->setLinks(tr("Similar names:"), names);
 }
 
 void KeyPage::showValue()
@@ -359,18 +375,19 @@ void KeyPage::showFacts()
 {
     const OpenKey::State state = m_key.state();
     QString words;
-    if (state == OpenKey::State::Reading)
-        words = tr("loading…");
-    else if (state == OpenKey::State::Absent)
-        words = m_key.wasDeleted() && m_key.author() == Author::Expiry
+    if (m_key.hasValue() && state != OpenKey::State::Present) // without a value, the notice says it
+        words = state == OpenKey::State::Reading  ? tr("loading…")
+                : state == OpenKey::State::Failed ? tr("not loaded")
+                : m_key.wasDeleted() && m_key.author() == Author::Expiry
                     ? tr("expired", "of a key that is gone")
                 : m_key.wasDeleted() || (m_key.draft() && !m_key.draft()->isNew && !m_key.staged())
                     ? tr("deleted")
-                : m_key.hasValue()                                        ? tr("new key")
-                : m_key.features().completeness != Completeness::Complete ? tr("not found")
-                                                                          : tr("does not exist");
-    else if (state == OpenKey::State::Failed)
-        words = tr("not loaded");
+                    : tr("new key");
+    const bool isUnknown = state == OpenKey::State::Absent && !m_key.hasValue() && !m_key.wasDeleted();
+    if (const QByteArray name = isUnknown ? m_key.key() : QByteArray(); name != m_similar->searchedName()) {
+        m_similar->start(name);
+        showSimilarNames();
+    }
     m_facts->setFacts(m_key.current(), words);
     if (state == OpenKey::State::Failed || (state == OpenKey::State::Absent && !m_key.hasValue()))
         showNotice(); // the rights of the user, or the end of the lease, may be known by now

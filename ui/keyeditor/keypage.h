@@ -16,7 +16,6 @@ class AppLinks;
 class CommandPlaces;
 class EditorStack;
 class EmptyView;
-class FrameRow;
 class KeyFacts;
 class KeyFooter;
 class KeyFormat;
@@ -31,6 +30,7 @@ class OpenKey;
 class OpenTabs;
 class Remark;
 class SaveSheet;
+class SimilarNames;
 class TimeToLivePanel;
 class ValueFiles;
 class WriteTarget;
@@ -61,8 +61,6 @@ public:
     KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const CommandPlaces &actions, Link &link,
             QWidget *parent = nullptr);
 
-    /// The owner puts the key tabs at its start.
-    [[nodiscard]] FrameRow &header() const { return *m_header; }
     [[nodiscard]] const Refusals &refusals() const { return m_refusals; }
     /// Shows the change and asks the person to confirm the save. A conflict leads to Resolve Conflicts.
     void startSave();
@@ -126,6 +124,7 @@ private:
     void showValue();
     void showFacts();
     void showNotice();
+    void showSimilarNames();
     [[nodiscard]] bool mayWriteUnread() const;
     void followed(qint64 fromRevision);
     void written(const WriteOutcome &outcome, bool isDeletion);
@@ -146,7 +145,6 @@ private:
     bool m_isResolving = false;
     bool m_hasLog = false; // of a data directory, where a key that is gone may still be found
 
-    FrameRow *m_header;
     QToolButton *m_history;
     KeyLabel *m_title;
     KeyFacts *m_facts;
@@ -167,6 +165,7 @@ private:
     SaveSheet *m_save;
     QAction *m_showFault = nullptr; // for ActionRegistry, when it explains why the edit cannot be saved
     EmptyView *m_notice;
+    SimilarNames *m_similar; // of a key that does not exist
     KeyFooter *m_footer;
     KeyFormat *m_format = nullptr;
 };

@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
+#include "ui/text/lookalikes.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
@@ -26,6 +27,28 @@ constexpr int tabCloseSide = 20;
 constexpr int folderIconSide = 16;
 constexpr int folderIconRoom = 22;
 constexpr int maxTabLetters = 32;
+
+/// Cuts the middle out of a long title, except where it begins to differ from a title with the same ends.
+QString cutTabTitle(const QString &title, const QStringList &all)
+{
+    if (title.size() <= maxTabLetters)
+        return title;
+    constexpr qsizetype head = maxTabLetters / 2;
+    const qsizetype tail = title.size() - head + 1;
+    QList<qsizetype> differences;
+    for (const QString &other : all) {
+        if (other != title && other.startsWith(title.first(head)) && other.endsWith(title.sliced(tail)))
+            differences += std::ranges::mismatch(title, other).in1 - title.begin();
+    }
+    QString cut = title.first(head);
+    for (qsizetype at = head; at < tail; ++at) {
+        if (std::ranges::any_of(differences, [at](qsizetype place) { return std::abs(at - place) <= 3; }))
+            cut += title[at];
+        else if (!cut.endsWith(u'…'))
+            cut += u'…';
+    }
+    return cut + title.sliced(tail);
+}
 
 } // namespace
 
@@ -70,6 +93,13 @@ QByteArrayList KeyTabBar::keys() const
             names += tab.name;
     }
     return names;
+}
+
+QList<KeyTab> KeyTabBar::pinnedTabs() const
+{
+    QList<KeyTab> pinned = tabs();
+    pinned.removeOne(m_preview);
+    return pinned;
 }
 
 QByteArrayList KeyTabBar::pinnedKeys() const
@@ -144,8 +174,11 @@ void KeyTabBar::announceRemoval(const KeyTab &tab)
 void KeyTabBar::rename(const QByteArray &from, const QByteArray &to)
 {
     const QScopedValueRollback changing(m_isChanging, true);
+    const bool staysPreview = m_preview == from && indexOf(to) < 0;
     pin(to);
     moveTab(indexOf(to), indexOf(from));
+    if (staysPreview)
+        m_preview = to;
     remove(from);
 }
 
@@ -162,7 +195,7 @@ QString KeyTabBar::titleOf(const QByteArray &key, const QList<KeyTab> &all) cons
     for (qsizetype start = key.size() - 2; start >= 0; --start) {
         const QByteArrayView tail = QByteArrayView(key).sliced(start);
         const auto endsAlike = [&](const KeyTab &other) {
-            return other.name.endsWith(tail) && other.name != key;
+            return (other.name.endsWith(tail) || other.name == tail.sliced(1)) && other.name != key;
         };
         if (key[start] == separator && std::ranges::none_of(all, endsAlike))
             return printable(tail.sliced(1));
@@ -173,10 +206,17 @@ QString KeyTabBar::titleOf(const QByteArray &key, const QList<KeyTab> &all) cons
 void KeyTabBar::updateTitles()
 {
     const QList<KeyTab> all = tabs();
+    QStringList names;
+    for (const KeyTab &tab : all)
+        names += tab.name.isEmpty() ? tr("All keys") : titleOf(tab.name, all);
+    QStringList titles;
+    for (const QString &name : std::as_const(names))
+        titles += withLookalikesMarked(name, names);
+    QStringList cut;
+    for (const QString &title : std::as_const(titles))
+        cut += cutTabTitle(title, titles);
     for (int index = 0; index < count(); ++index) {
-        QString title = all[index].name.isEmpty() ? tr("All keys") : titleOf(all[index].name, all);
-        if (title.size() > maxTabLetters)
-            title = title.first(maxTabLetters / 2) + u'…' + title.last(maxTabLetters / 2 - 1);
+        QString title = cut.count(cut[index]) == 1 ? cut[index] : titles[index];
         title.replace(u'&', QLatin1String("&&"));
         if (title != tabText(index) || index == currentIndex()) // the current one may have gained an icon
             setTabText(index, title);

@@ -43,6 +43,7 @@ public:
     [[nodiscard]] KeyTab current() const { return contentAt(currentIndex()); }
     [[nodiscard]] QList<KeyTab> tabs() const;
     [[nodiscard]] QByteArrayList keys() const; ///< without the folders
+    [[nodiscard]] QList<KeyTab> pinnedTabs() const;
     [[nodiscard]] QByteArrayList pinnedKeys() const;
     [[nodiscard]] QByteArray previewKey() const { return m_preview.isFolder ? QByteArray() : m_preview.name; }
 
@@ -51,7 +52,7 @@ public:
     /// Makes the tab permanent, so that it is not reused as the preview tab is.
     void pin(const KeyTab &tab);
     void remove(const KeyTab &tab);
-    /// Replaces the tab of `from` with a pinned tab for `to`, at the same position.
+    /// Replaces the tab of `from` with one for `to`, at the same position.
     void rename(const QByteArray &from, const QByteArray &to);
     /// Pass false while no key or folder is shown. Then no tab is painted as selected.
     void setActive(bool isActive);

@@ -6,6 +6,7 @@
 #include "ui/widgets/layouts.h"
 #include "ui/workspace/itempage.h"
 
+#include <QAction>
 #include <QCoreApplication>
 #include <QHBoxLayout>
 #include <QToolButton>
@@ -16,8 +17,9 @@ namespace etcdscope {
 
 FrameRow *newLocationRow(const CommandPlaces &actions, QWidget *parent)
 {
-    auto *const row = new FrameRow(FrameRow::Kind::Second, parent);
-    row->parts().setContentsMargins(8, 0, 12, 1);
+    auto *const row = new FrameRow(FrameRow::Kind::Head, parent);
+    row->parts().setContentsMargins(8, 0, 8, 1);
+    row->setMinimumWidth(1); // the row of a hidden page must not widen the window
     auto *const arrows = new QWidget(row);
     QHBoxLayout *const buttons = newRow(arrows);
     // The accessible name is "Go Back", because the save confirmation below has a button named "Back".
@@ -28,11 +30,26 @@ FrameRow *newLocationRow(const CommandPlaces &actions, QWidget *parent)
         button->setAccessibleName(name);
         button->setToolButtonStyle(Qt::ToolButtonIconOnly);
         button->setFocusPolicy(Qt::TabFocus); // a click leaves the focus in the list or the value
-        button->setFixedSize(row->height() - 1, row->height() - 1);
         buttons->addWidget(button);
     }
     row->parts().addWidget(arrows);
     return row;
+}
+
+QToolButton *newPressedHistoryButton(const CommandPlaces &actions, QWidget *parent)
+{
+    const QAction *const history = actions.actionAt(CommandPlace::History);
+    auto *const button = new QToolButton(parent);
+    button->setObjectName(QStringLiteral("historyBack"));
+    button->setText(history->iconText());
+    button->setIcon(history->icon());
+    button->setToolTip(QCoreApplication::translate("LocationRow", "Close History"));
+    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    button->setFocusPolicy(Qt::StrongFocus);
+    button->setCheckable(true);
+    button->setChecked(true);
+    QObject::connect(button, &QToolButton::clicked, button, [button] { button->setChecked(true); });
+    return button;
 }
 
 } // namespace etcdscope

@@ -18,7 +18,6 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/rowtextview.h"
 #include "ui/widgets/taborder.h"
@@ -99,10 +98,7 @@ SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
     QHBoxLayout &buttons = static_cast<FrameRow *>(confirmButton().parentWidget())->parts();
     buttons.removeWidget(stage);
     buttons.insertWidget(buttons.indexOf(&confirmButton()), stage);
-    auto *const fullWidth = new FullWidthButton(this);
-    fullWidth->setAutoRaise(false); // without a frame, it would look like a status line here
-    buttons.insertWidget(0, fullWidth);
-    buttons.insertWidget(1, m_secret);
+    buttons.insertWidget(0, m_secret);
     orderTabsByLayout(*this);
     target.showText(this, [this](const QString &) { nameButton(); });
 }

@@ -2,18 +2,17 @@
 #include "ui/keyhistory/folderhistorypage.h"
 
 #include "core/session/link.h"
+#include "ui/keyeditor/locationrow.h"
 #include "ui/keyhistory/eachchangeview.h"
 #include "ui/keyhistory/historylist.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/backbutton.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/readingline.h"
 #include "ui/workspace/workspace.h"
@@ -25,6 +24,7 @@
 #include <QSet>
 #include <QShortcut>
 #include <QSignalBlocker>
+#include <QToolButton>
 
 #include <utility>
 
@@ -32,10 +32,10 @@ namespace etcdscope {
 
 using View = ToFolderHistory::View;
 
-FolderHistoryPage::FolderHistoryPage(Link &link, const SummaryView::Sources &sources, QWidget *parent)
+FolderHistoryPage::FolderHistoryPage(Link &link, const SummaryView::Sources &sources,
+                                     const CommandPlaces &actions, QWidget *parent)
     : QWidget(parent)
     , m_link(link)
-    , m_header(new FrameRow(FrameRow::Kind::Head, this))
     , m_views(new QButtonGroup(this))
     , m_title(new KeyLabel(this))
     , m_allKeys(new QPushButton(tr("All Keys"), this))
@@ -47,34 +47,30 @@ FolderHistoryPage::FolderHistoryPage(Link &link, const SummaryView::Sources &sou
     , m_summary(new SummaryView(sources, *m_chooser, this))
 {
     setObjectName(QStringLiteral("folderHistoryPage"));
-    buildLayout();
+    buildLayout(actions);
     connectParts();
 }
 
-void FolderHistoryPage::buildLayout()
+void FolderHistoryPage::buildLayout(const CommandPlaces &actions)
 {
     const bool hasHistory = m_link.keys().store().features().history;
-    QToolButton *const back = newBackButton("historyBack", tr("Close History"), this);
-    connect(back, &QToolButton::clicked, this, &FolderHistoryPage::left);
-    QHBoxLayout &head = m_header->parts();
-    head.addWidget(back);
-    head.addStretch(0); // for want of tabs
-    head.addLayout(newSegments(
-        *m_views, {{tr("Each Change"), "historyEachChange"}, {tr("Summary"), "historySummary"}}, this));
-    head.addWidget(new FullWidthButton(this));
-    for (QAbstractButton *const button : m_views->buttons())
-        button->setVisible(hasHistory);
-
     m_title->setObjectName(QStringLiteral("historyFolder"));
     m_title->setSeparator(m_link.keys().index().separator());
     m_title->linkFolders();
     m_allKeys->setObjectName(QStringLiteral("sinceAllKeys"));
     setButtonRole(*m_allKeys, ButtonRole::Link);
     m_facts->setObjectName(QStringLiteral("historyFacts"));
-    auto *const facts = new FrameRow(FrameRow::Kind::Second, this);
-    facts->parts().setContentsMargins(12, 0, 12, 1); // the title has a margin of its own
+    FrameRow *const header = newLocationRow(actions, this);
+    QHBoxLayout &head = header->parts();
     for (QWidget *const part : QList<QWidget *>{m_title, m_facts, m_allKeys})
-        facts->parts().addWidget(part, part == m_facts ? 1 : 0);
+        head.addWidget(part, part == m_facts ? 1 : 0);
+    head.addLayout(newSegments(
+        *m_views, {{tr("Each Change"), "historyEachChange"}, {tr("Summary"), "historySummary"}}, this));
+    for (QAbstractButton *const button : m_views->buttons())
+        button->setVisible(hasHistory);
+    QToolButton *const history = newPressedHistoryButton(actions, this);
+    connect(history, &QToolButton::clicked, this, &FolderHistoryPage::left);
+    head.addWidget(history);
 
     m_filter->setObjectName(QStringLiteral("sinceFilter"));
     m_filter->setPlaceholderText(tr("Filter keys"));
@@ -91,7 +87,7 @@ void FolderHistoryPage::buildLayout()
                                       .empty = m_summary,
                                       .notes = {m_message}},
                                      this);
-    framePage(*this, {.header = m_header, .facts = facts, .content = content});
+    framePage(*this, {.header = header, .content = content});
     orderTabsByLayout(*this);
 }
 

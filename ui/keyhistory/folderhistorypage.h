@@ -13,10 +13,10 @@ class QPushButton;
 
 namespace etcdscope {
 
+class CommandPlaces;
 class EachChangeView;
 class FactsLabel;
 class FilterField;
-class FrameRow;
 class KeyLabel;
 class Link;
 class MessageBar;
@@ -31,10 +31,9 @@ class FolderHistoryPage final : public QWidget
 
 public:
     /// `sources` are of `link`. Without StoreFeatures::history there is no Summary.
-    FolderHistoryPage(Link &link, const SummaryView::Sources &sources, QWidget *parent);
+    FolderHistoryPage(Link &link, const SummaryView::Sources &sources, const CommandPlaces &actions,
+                      QWidget *parent);
 
-    /// The owner puts the key tabs at its start.
-    [[nodiscard]] FrameRow &header() const { return *m_header; }
     [[nodiscard]] const QByteArray &folder() const { return m_folder; } ///< empty for all keys
     [[nodiscard]] SummaryView &summary() const { return *m_summary; }
 
@@ -56,7 +55,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void buildLayout();
+    void buildLayout(const CommandPlaces &actions);
     void connectParts();
     void showView(ToFolderHistory::View view);
     void applyBaseline();
@@ -69,7 +68,6 @@ private:
     QByteArray m_folder;
     qint64 m_wantedRevision = 0; // to be selected in Each Change
     bool m_isActive = false;
-    FrameRow *m_header;
     QButtonGroup *m_views;
     KeyLabel *m_title;
     QPushButton *m_allKeys;

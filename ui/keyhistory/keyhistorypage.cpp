@@ -6,6 +6,7 @@
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "core/preferences/preferences.h"
+#include "ui/keyeditor/locationrow.h"
 #include "ui/keyhistory/historylist.h"
 #include "ui/keyhistory/loghistory.h"
 #include "ui/text/errortext.h"
@@ -16,13 +17,11 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/backbutton.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/question.h"
@@ -48,14 +47,14 @@
 namespace etcdscope {
 
 KeyHistoryPage::KeyHistoryPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target,
-                               const SnapshotInfo *snapshot, OutcomeMatching *matching, QWidget *parent)
+                               const SnapshotInfo *snapshot, OutcomeMatching *matching,
+                               const CommandPlaces &actions, QWidget *parent)
     : QWidget(parent)
     , m_openTabs(openTabs)
     , m_key(key)
     , m_target(target)
     , m_snapshot(snapshot)
     , m_matching(matching)
-    , m_header(new FrameRow(FrameRow::Kind::Head, this))
     , m_title(new KeyLabel(this))
     , m_facts(new FactsLabel(this))
     , m_list(new HistoryList(key.keys(), HistoryModel::Scope::OneKey, this))
@@ -74,7 +73,7 @@ KeyHistoryPage::KeyHistoryPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &ta
     , m_restore(newButton(tr("Restore…"), "historyRestore", [this] { restore(false); }))
 {
     setObjectName(QStringLiteral("keyHistoryPage"));
-    buildLayout();
+    buildLayout(actions);
     m_again.setSingleShot(true);
     const auto follow = [this] {
         if (isVisible() && !m_again.isActive())
@@ -106,7 +105,7 @@ QPushButton *KeyHistoryPage::newButton(const QString &text, const char *name,
     return button;
 }
 
-void KeyHistoryPage::buildLayout()
+void KeyHistoryPage::buildLayout(const CommandPlaces &actions)
 {
     m_title->setSeparator(m_key.keys().index().separator());
     m_facts->setObjectName(QStringLiteral("historyFacts"));
@@ -120,23 +119,17 @@ void KeyHistoryPage::buildLayout()
     setButtonRole(*m_travel, ButtonRole::Link);
     setButtonRole(*m_restore, ButtonRole::Main);
     const std::shared_ptr<const MemberFiles> files = memberFilesOf(m_snapshot);
-    QHBoxLayout &head = m_header->parts();
-    head.addStretch(0); // for want of tabs
+    FrameRow *const header = newLocationRow(actions, this);
+    QHBoxLayout &head = header->parts();
+    for (QWidget *const part : QList<QWidget *>{m_title, m_facts, m_travel})
+        head.addWidget(part, part == m_facts ? 1 : 0);
     if (files)
         head.addWidget(m_copy);
-    head.addWidget(new FullWidthButton(this));
+    QToolButton *const history = newPressedHistoryButton(actions, this);
+    connect(history, &QToolButton::clicked, this, &KeyHistoryPage::left);
+    head.addWidget(history);
     head.addWidget(
         newMoreButton(QStringLiteral("historyMore"), tr("History actions"), {m_compare, m_others}, this));
-    QToolButton *const back = newBackButton("historyBack", tr("Back to Value"), this);
-    connect(back, &QToolButton::clicked, this, &KeyHistoryPage::left);
-    head.insertWidget(0, back);
-    auto *const facts = new FrameRow(FrameRow::Kind::Second, this);
-    facts->parts().setContentsMargins(12, 0, 12, 1); // the title has a margin of its own
-    facts->parts().addWidget(m_title);
-    m_facts->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_facts->setMinimumWidth(12 * fontMetrics().height());
-    facts->parts().addWidget(m_facts, 1);
-    facts->parts().addWidget(m_travel);
 
     QList<QWidget *> notes{m_leaseEffect};
     QWidget *footer = nullptr;
@@ -155,8 +148,7 @@ void KeyHistoryPage::buildLayout()
             buttons->parts().addWidget(part, part == m_effect);
         footer = buttons;
     }
-    framePage(*this,
-              {.header = m_header, .facts = facts, .content = m_list, .notes = notes, .footer = footer});
+    framePage(*this, {.header = header, .content = m_list, .notes = notes, .footer = footer});
     orderTabsByLayout(*this);
     setFirstFocus(*this, m_list);
 }

@@ -21,8 +21,8 @@ class QShowEvent;
 
 namespace etcdscope {
 
+class CommandPlaces;
 class FactsLabel;
-class FrameRow;
 class HistoryList;
 class KeyLabel;
 class LogHistory;
@@ -46,11 +46,8 @@ class KeyHistoryPage final : public QWidget
 public:
     /// All are borrowed. `snapshot` is null for a cluster, and `matching` for all but a data directory.
     KeyHistoryPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const SnapshotInfo *snapshot,
-                   OutcomeMatching *matching, QWidget *parent);
+                   OutcomeMatching *matching, const CommandPlaces &actions, QWidget *parent);
     ~KeyHistoryPage() override;
-
-    /// The owner puts the key tabs at its start.
-    [[nodiscard]] FrameRow &header() const { return *m_header; }
 
     /// Begins anew, with the key that is open now.
     void present();
@@ -68,7 +65,7 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    void buildLayout();
+    void buildLayout(const CommandPlaces &actions);
     QPushButton *newButton(const QString &text, const char *name, const std::function<void()> &act);
     void read();
     void showVersions(const std::vector<Entry> &stored, qint64 oldest);
@@ -97,7 +94,6 @@ private:
     OutcomeMatching *const m_matching;
     std::unique_ptr<KeyHistory> m_history;
     std::unique_ptr<LogHistory> m_log; // only in a data directory
-    FrameRow *m_header;
     KeyLabel *m_title;
     FactsLabel *m_facts;
     HistoryList *m_list;

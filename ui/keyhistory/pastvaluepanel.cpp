@@ -8,7 +8,6 @@
 #include "ui/text/errortext.h"
 #include "ui/text/keytext.h"
 #include "ui/values/valuechangeview.h"
-#include "ui/widgets/fullwidthbutton.h"
 #include "ui/workspace/pageframe.h"
 
 #include <QBoxLayout>
@@ -23,7 +22,6 @@ PastValuePanel::PastValuePanel(KeySpace &present, QWidget *parent)
     , m_present(present)
     , m_view(new ValueChangeView(QStringLiteral("past"), this))
 {
-    m_view->addTool(new FullWidthButton(this));
     m_view->setValueIsBefore();
     framePage(*this, {.content = m_view});
 }

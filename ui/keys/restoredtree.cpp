@@ -5,6 +5,7 @@
 #include "ui/keyeditor/keytabbar.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/keysworkspace.h"
+#include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/keys/parts/keytabs.h"
 #include "ui/keytree/keytreeview.h"
@@ -35,8 +36,10 @@ void RestoredTree::addRemaining(TreePlace &place) const
         if (!place.expanded.contains(prefix))
             place.expanded += prefix;
     }
-    if (m_place.key)
+    if (m_place.key || !m_place.folder.isEmpty()) {
         place.key = m_place.key;
+        place.folder = m_place.folder;
+    }
 }
 
 void RestoredTree::look()
@@ -47,8 +50,8 @@ void RestoredTree::look()
     if (m_view || link == links.end())
         return;
     m_view = m_workspace.viewOf((*link)->keys());
-    for (const QByteArray &key : std::as_const(m_place.tabs))
-        m_view->panel().tabBar().pin(key);
+    for (const KeyTab &tab : std::as_const(m_place.tabs))
+        m_view->panel().tabBar().pin(tab);
     m_view->tabs().addClosedKeys(m_place.closed);
     const LiveFeed &feed = m_view->keys().feed();
     connect(&feed, &LiveFeed::stateChanged, this, &RestoredTree::proceed, Qt::QueuedConnection);
@@ -64,7 +67,8 @@ bool RestoredTree::isUntouched(const KeySpaceView &view) const
         return true;
     const KeyTarget target = tree.currentTarget();
     return std::ranges::any_of(m_all, [&](const TreePlace &one) {
-        return one.api == view.keys().store().api() && target.isKey() && one.key == target.bytes;
+        return one.api == view.keys().store().api() &&
+               (target.isKey() ? one.key : one.folder) == target.bytes;
     });
 }
 
@@ -78,6 +82,9 @@ void RestoredTree::proceed()
         m_workspace.openKeySpace(m_view->keys());
     if (const auto key = std::exchange(m_place.key, std::nullopt); key && isUntouched(*m_view))
         m_view->goToKey(*key);
+    if (const QByteArray folder = std::exchange(m_place.folder, {});
+        !folder.isEmpty() && isUntouched(*m_view))
+        m_view->navigator().goToTab(KeyTab::ofFolder(folder));
     QByteArrayList later;
     for (const QByteArray &prefix : std::as_const(m_place.expanded)) {
         if (m_view->keys().index().findDirectory(prefix))

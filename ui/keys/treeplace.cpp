@@ -2,7 +2,6 @@
 #include "ui/keys/treeplace.h"
 
 #include "core/edit/keyspace.h"
-#include "ui/keyeditor/keytabbar.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
@@ -45,9 +44,11 @@ TreePlace TreePlace::of(const KeySpaceView &view, bool isOpen)
     TreePlace place{.api = view.keys().store().api(),
                     .expanded = tree.openDirectories(mostDirectories),
                     .isOpen = isOpen,
-                    .tabs = view.panel().tabBar().pinnedKeys()};
+                    .tabs = view.panel().tabBar().pinnedTabs()};
     if (const Location &location = view.navigator().location(); location.kind == Location::Kind::Key)
         place.key = location.name;
+    else
+        place.folder = location.name;
     return place;
 }
 
@@ -58,8 +59,14 @@ QJsonObject TreePlace::toJson() const
         object.insert(QStringLiteral("api"), int(*api));
     if (key)
         object.insert(QStringLiteral("key"), base64(*key));
-    if (!tabs.isEmpty())
-        object.insert(QStringLiteral("tabs"), base64Array(tabs));
+    if (!folder.isEmpty())
+        object.insert(QStringLiteral("folder"), base64(folder));
+    QJsonArray pinned; // earlier releases skip an entry that is no string
+    for (const KeyTab &tab : tabs)
+        pinned += tab.isFolder ? QJsonValue(QJsonObject{{QStringLiteral("folder"), base64(tab.name)}})
+                               : QJsonValue(base64(tab.name));
+    if (!pinned.isEmpty())
+        object.insert(QStringLiteral("tabs"), pinned);
     if (!closed.isEmpty())
         object.insert(QStringLiteral("closed"), base64Array(closed));
     return object;
@@ -75,10 +82,12 @@ TreePlace TreePlace::fromJson(const QJsonObject &object)
         place.expanded += bytesIn(prefix);
     if (const QJsonValue key = object.value(QLatin1String("key")); key.isString())
         place.key = bytesIn(key);
+    place.folder = bytesIn(object.value(QLatin1String("folder")));
     place.isOpen = object.value(QLatin1String("open")).toBool();
     const auto open = object.value(QLatin1String("tabs")).toArray();
     for (qsizetype i = std::max<qsizetype>(open.size() - maxRestoredTabs, 0); i < open.size(); ++i)
-        place.tabs += bytesIn(open[i]);
+        place.tabs +=
+            open[i].isObject() ? KeyTab::ofFolder(bytesIn(open[i][u"folder"])) : KeyTab(bytesIn(open[i]));
     const auto closed = object.value(QLatin1String("closed")).toArray();
     for (const QJsonValue &key : closed)
         place.closed += bytesIn(key);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/store/api.h"
+#include "ui/keyeditor/keytabbar.h"
 
 #include <QByteArray>
 #include <QByteArrayList>
@@ -19,8 +20,9 @@ struct TreePlace
     std::optional<Api> api = {};  ///< nothing: the API that opened the session
     QByteArrayList expanded = {}; ///< prefixes of open directories, outer ones first
     std::optional<QByteArray> key = {};
+    QByteArray folder = {};     ///< shown in place of a key
     bool isOpen = false;        ///< among the key spaces of the session
-    QByteArrayList tabs = {};   ///< the keys of the pinned tabs
+    QList<KeyTab> tabs = {};    ///< the pinned ones
     QByteArrayList closed = {}; ///< see KeyTabs::closedKeys(); of() leaves it empty
 
     [[nodiscard]] static TreePlace of(const KeySpaceView &view, bool isOpen);

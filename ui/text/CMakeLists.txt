@@ -73,6 +73,8 @@ etcdscope_room(
   kinetext.cpp
   kinetext.h
   listcontent.h
+  lookalikes.cpp
+  lookalikes.h
   marks.h
   objects/manifestsentences.cpp
   objects/manifestsentences.h

@@ -48,6 +48,18 @@ void LocationHistory::visit(const Location &location, Arrival arrival)
         m_back.removeFirst();
 }
 
+void LocationHistory::renameKeys(Api api, const NewName &newName)
+{
+    for (QList<Location> *const places : {&m_back, &m_forward}) {
+        for (Location &place : *places) {
+            if (place.page == ToKey::page && place.api == api)
+                place.name = newName(place.name);
+        }
+        while (!places->isEmpty() && places->last().isSamePlace(m_current))
+            places->removeLast();
+    }
+}
+
 bool LocationHistory::moveCurrent(QList<Location> &from, QList<Location> &to)
 {
     if (from.isEmpty())

@@ -62,6 +62,8 @@ public:
         Redirect, ///< always replaces the current entry, and keeps the Forward history
     };
 
+    using NewName = std::function<QByteArray(const QByteArray &)>;
+
     [[nodiscard]] const Location &current() const { return m_current; }
     [[nodiscard]] bool canGoBack() const { return !m_back.isEmpty(); }
     [[nodiscard]] bool canGoForward() const { return !m_forward.isEmpty(); }
@@ -69,6 +71,8 @@ public:
     /// Makes `location` current. A different place clears the Forward history, except for a Redirect. An
     /// empty location is kept only if the user leaves it for another page or view.
     void visit(const Location &location, Arrival arrival);
+    /// Makes the places on the Keys page of `api` follow a rename. `newName` returns other names unchanged.
+    void renameKeys(Api api, const NewName &newName);
     /// These return false at the ends of the history.
     bool goBack() { return moveCurrent(m_back, m_forward); }
     bool goForward() { return moveCurrent(m_forward, m_back); }

@@ -103,6 +103,12 @@ void TabLocation::beginJump()
     m_jumpEnd.start();
 }
 
+void TabLocation::renameKeys(Api api, const LocationHistory::NewName &newName)
+{
+    m_history.renameKeys(api, newName);
+    updateActions();
+}
+
 bool TabLocation::backUncovers() const
 {
     return current().uncover && !m_isAfterPageJump;

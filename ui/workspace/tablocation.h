@@ -45,6 +45,8 @@ public:
     /// Makes all moves until the next turn of the event loop one entry of the history. For example, a link
     /// first turns to a page and then selects an item there, and Back must skip the state in between.
     void beginJump();
+    /// See LocationHistory::renameKeys().
+    void renameKeys(Api api, const LocationHistory::NewName &newName);
 
 signals:
     /// Another page is in front, or it has selected other keys.

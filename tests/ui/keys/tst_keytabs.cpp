@@ -49,6 +49,29 @@ private slots:
         QCOMPARE(bar().previewKey(), "/b/c&d");
     }
 
+    void twoKeysNeverReadTheSame()
+    {
+        const QByteArray side(30, 'x');
+        const QByteArrayList keys{"/db",
+                                  "db",
+                                  "/a/db",
+                                  "a/db",
+                                  "/port",
+                                  "/p\u043ert",
+                                  side + "-blue-" + side,
+                                  side + "-green-" + side,
+                                  side + side,
+                                  side + side + 'x'};
+        QStringList titles;
+        for (const QByteArray &key : keys)
+            bar().pin(key);
+        for (const QByteArray &key : keys)
+            titles += bar().tabText(int(bar().tabs().indexOf(KeyTab(key))));
+        QCOMPARE(titles.first(6).join(u' '), u"/db db /a/db a/db port p‹\u043e U+043E›rt"_s);
+        QVERIFY(titles[6].contains(u"blue") && titles[7].contains(u"gree") && titles[7].size() < 50);
+        QCOMPARE(titles.removeDuplicates(), 0);
+    }
+
     void aFolderHasATabOfItsOwn()
     {
         edit("/a/db", u"two"_s);

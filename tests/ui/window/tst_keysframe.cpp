@@ -9,6 +9,7 @@
 #include "ui/watch/watchworkspace.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/keyhint.h"
+#include "ui/widgets/keylabel.h"
 
 #include <QAbstractScrollArea>
 #include <QApplication>
@@ -108,14 +109,131 @@ private slots:
         picture(QTest::currentDataTag());
     }
 
-    void oneHeaderHasTheTabsAndTheViewChoice()
+    void theTabsHaveARowAboveThePathAndTheViewChoice()
     {
         QVERIFY(goTo("/other/name") && w->trigger("keys.pinTab") && goTo("/shop/limits"));
-        for (const char *name : {"keyTabs", "valueAsHex", "keys.historyButton", "keyMore"})
+        QVERIFY(topOf("keyHeader") > topOf("keyTabs"));
+        QCOMPARE(w->part("keyTabs")->width(), w->part("keyPanel")->width());
+        for (const char *name : {"keyTitle", "keyFacts", "valueAsHex", "keys.historyButton", "keyMore"})
             QVERIFY2(w->part("keyHeader")->isAncestorOf(w->part(name)), name);
         QVERIFY(w->part("keyFooter")->isAncestorOf(w->part("valueFormat")));
         QVERIFY(w->click("valueAsHex") && w->has("valueHex") && w->trigger("keys.previousTab"));
         ETCDSCOPE_SOON(w->part("valueText") && w->part<QAbstractButton>("valueAsText")->isChecked());
+    }
+
+    void theFactsGiveWayBeforeThePath()
+    {
+        QVERIFY(goTo("/other/name") && w->trigger("keys.pinTab") && goTo("/other/deep/limits"));
+        w->window.resize(683, 768);
+        ETCDSCOPE_SOON(w->part("keyFacts")->width() < w->part("keyFacts")->sizeHint().width());
+        ETCDSCOPE_SOON(w->part("keyTitle")->width() >= w->part("keyTitle")->sizeHint().width());
+        picture("narrow");
+        QVERIFY(w->trigger("keys.history") && topOf("historyTable") > 0);
+        picture("narrow history");
+    }
+
+    void stageAndDiscardAppearWithAnEdit()
+    {
+        QVERIFY(goTo("/other/name") && w->has("saveButton"));
+        QVERIFY(!w->part("stageButton") && !w->part("revertButton"));
+        QVERIFY(w->type("valueText", "edited") && w->has("stageButton") && w->click("revertButton"));
+        ETCDSCOPE_SOON(!w->part("stageButton") && !w->part("revertButton"));
+    }
+
+    void escapeInASheetLeavesHistoryOpen()
+    {
+        for (const char *const command : {"keys.delete", "keys.rename"}) {
+            QVERIFY(goTo("/shop/limits") && w->trigger("keys.history") &&
+                    w->select("historyTable", "+ Created"));
+            const QWidget *const focus = w->window.focusWidget();
+            QVERIFY(w->trigger(command) && w->has("sheetLayer"));
+            press(Qt::Key_Escape);
+            QVERIFY(!w->part("sheetLayer") && w->part("historyTable"));
+            QCOMPARE(w->window.focusWidget(), focus);
+            QVERIFY(w->click("historyBack") && w->has("valueText"));
+        }
+    }
+
+    void backFollowsARename_data()
+    {
+        QTest::addColumn<QByteArray>("from");
+        QTest::addColumn<QByteArray>("to");
+        QTest::addColumn<QByteArray>("key");
+        QTest::newRow("key") << "/move/a"_ba
+                             << "/move/z"_ba
+                             << "/move/z"_ba;
+        QTest::newRow("folder") << "/move/"_ba
+                                << "/moved/"_ba
+                                << "/moved/a"_ba;
+    }
+
+    void backFollowsARename()
+    {
+        QFETCH(QByteArray, from);
+        QFETCH(QByteArray, to);
+        QFETCH(QByteArray, key);
+        store("/move/a", "moving");
+        store("/move/b", "other");
+        ETCDSCOPE_SOON(keys().index().find("/move/a"));
+        QVERIFY(goTo("/move/a") && goTo("/other/name") && goTo(from) && w->trigger("keys.rename") &&
+                w->type("renameName", to));
+        ETCDSCOPE_SOON(w->part("renameConfirm")->isEnabled());
+        QCOMPARE(w->part("renameFacts") != nullptr, from.endsWith('/')); // one key has no small print
+        QVERIFY(w->click("renameConfirm"));
+        ETCDSCOPE_SOON(w->part<KeyTreeView>("keyTree")->currentTarget().bytes == to &&
+                       w->part(from.endsWith('/') ? "folderPage" : "keyPage"));
+        QVERIFY(!keys().index().find("/move/a")); // not even as a row that is going
+        QVERIFY(w->trigger("go.back"));
+        ETCDSCOPE_SOON(textOf("valueText") == "plain");
+        QVERIFY(w->trigger("go.back"));
+        ETCDSCOPE_SOON(textOf("valueText") == "moving" && w->part<KeyLabel>("keyTitle")->key() == key);
+    }
+
+    void aDeletedKeySaysSoOnce()
+    {
+        store("/gone", "soon");
+        QVERIFY(goTo("/gone"));
+        ctl("del /gone");
+        QVERIFY(w->says("keyNotice", "Key deleted"));
+        QCOMPARE(std::ranges::count_if(w->part("keyPage")->findChildren<QLabel *>(),
+                                       [](const QLabel *label) {
+                                           return label->isVisible() &&
+                                                  label->text().contains(u"deleted", Qt::CaseInsensitive);
+                                       }),
+                 1);
+    }
+
+    void aMissingKeyOffersItsLookalike()
+    {
+        store("/c\u043enfig/mode", "fast");
+        ETCDSCOPE_SOON(keys().index().find("/c\u043enfig/mode"));
+        w->view->findChild<KeysWorkspace *>()->goToKey("/config/mode");
+        QVERIFY(w->says("keyNotice", "Key does not exist") && w->has("emptyLink"));
+        QCOMPARE(w->part("emptyLink")->accessibleName(), u"/c‹\u043e U+043E›nfig/mode"_s);
+        picture("lookalike");
+        QVERIFY(w->click("emptyLink"));
+        ETCDSCOPE_SOON(textOf("valueText") == "fast");
+        w->view->findChild<KeysWorkspace *>()->goToKey("/config");
+        QVERIFY(w->has("emptyLink"));
+        QCOMPARE(w->part("emptyLink")->accessibleName(), u"/c‹\u043e U+043E›nfig/"_s);
+        QVERIFY(w->click("emptyLink") && w->has("folderPage"));
+    }
+
+    void theEditorNamesAByteOrderMark()
+    {
+        store("/marked", "\xef\xbb\xbf{}");
+        QVERIFY(goTo("/marked") && w->says("valueRemark", "byte order mark"));
+        picture("byte order mark");
+        QVERIFY(w->type("valueText", "[]"));
+        ETCDSCOPE_SOON(w->part<QLabel>("valueRemark")->text().isEmpty());
+    }
+
+    void aMessageOfTheSessionMovesNoRow()
+    {
+        const int top = topOf("keyTree");
+        w->view->showProblem(u"Something failed."_s, {});
+        QVERIFY(topOf("session.messages") > top);
+        QCOMPARE(topOf("keyTree"), top);
     }
 
     void theTabsKeepTheFocusFromPageToPage()

@@ -453,7 +453,10 @@ private slots:
         QCOMPARE(tabs(), "/other/f");
         press("Ctrl+2"); // another page
         press("Ctrl+W");
-        QVERIFY(window().currentSession() && view().isVisible() && tabs().isEmpty());
+        QVERIFY(window().currentSession() && !view().isVisible() && tabs() == "/other/f");
+        press("Ctrl+1");
+        press("Ctrl+W");
+        QVERIFY(window().currentSession() && tabs().isEmpty());
         press("Ctrl+W");
         QVERIFY(window().sessions().isEmpty());
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/common/commandline.h"
 #include "app/storage/workshelf.h"
+#include "app/tabs/arrival.h"
 #include "app/tabs/rememberedtabs.h"
 #include "app/tabs/sessionrestore.h"
 #include "core/edit/openkey.h"
@@ -101,6 +103,8 @@ private slots:
     void whoDoesNotWantItGetsTheStartPage();
     void aDamagedFileIsSetAside();
     void treeKeyAndDraftComeBack();
+    void aFolderTabComesBack();
+    void theKeyOptionDoesNotTakeTheUserAway();
     void bothTreesComeBack();
     void whatWasLockedByHandStaysLocked();
     void linksAskFirst();
@@ -295,6 +299,56 @@ void TestSessionRestore::treeKeyAndDraftComeBack()
     QVERIFY2(messages->text().contains(QStringLiteral("/app/b/y")), qPrintable(messages->text()));
     QCOMPARE(server.etcdctl({"get", "/app/b/y", "--print-value-only"}), QByteArray("meanwhile\n"));
     QCOMPARE(view->session().firstLink()->keys().writer().writesUnderWay(), 0);
+}
+
+void TestSessionRestore::aFolderTabComesBack()
+{
+    ETCDSCOPE_NEEDS_ETCD();
+    EtcdServer server;
+    QVERIFY(server.start());
+    for (const char *key : {"/app/x", "/other/deep/z"})
+        server.etcdctl({"put", key, "x"});
+    const QTemporaryDir folder;
+    const QList<KeyTab> pinned{KeyTab::ofFolder("/other/"), KeyTab("/app/x")};
+    {
+        Run run(folder);
+        (void)run.restore->start();
+        SessionView *view = run.show(sessionOn(QString::fromLatin1(server.endpoint())));
+        QTRY_COMPARE_WITH_TIMEOUT(view->summary().level, SessionSummary::Level::Live, 30'000);
+        for (const KeyTab &tab : pinned)
+            view->findChild<KeyTabBar *>()->pin(tab);
+        view->findChild<KeysWorkspace *>()->showItem(ToFolder{"/other/deep/"});
+    }
+    Run run(folder);
+    QVERIFY(run.restore->start());
+    QTRY_VERIFY_WITH_TIMEOUT(run.window->findChild<KeyTabBar *>(), 30'000);
+    const auto *const bar = run.window->findChild<KeyTabBar *>();
+    QTRY_VERIFY_WITH_TIMEOUT(bar->isActive() && bar->current() == KeyTab::ofFolder("/other/deep/"), 30'000);
+    QVERIFY(bar->pinnedTabs() == pinned);
+}
+
+void TestSessionRestore::theKeyOptionDoesNotTakeTheUserAway()
+{
+    ETCDSCOPE_NEEDS_ETCD();
+    EtcdServer server;
+    QVERIFY(server.start());
+    for (const char *key : {"/app/x", "/mine/y", "/option/z"})
+        server.etcdctl({"put", key, "x"});
+    for (const bool movesOn : {false, true}) {
+        const QTemporaryDir folder;
+        Run run(folder);
+        SessionView *view = run.show(sessionOn(QString::fromLatin1(server.endpoint())));
+        CommandLine options;
+        options.key = "/option/z";
+        QSignalSpy arrived(new Arrival(*view, options), &Arrival::arrived);
+        connect(&view->session(), &Session::opened, view, [view, movesOn] {
+            if (movesOn)
+                connect(&view->session().firstLink()->keys().feed(), &LiveFeed::firstRows, view,
+                        [view] { view->findChild<KeysWorkspace *>()->goToKey("/mine/y"); });
+        });
+        QVERIFY(arrived.wait(30'000));
+        QCOMPARE(view->findChild<KeysWorkspace *>()->current().key(), movesOn ? "/mine/y" : "/option/z");
+    }
 }
 
 void TestSessionRestore::aCrashLosesNoPlace()

@@ -3,8 +3,10 @@
 #include "ui/keyeditor/keytabbar.h"
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/commands/keycontext.h"
+#include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/keys/parts/keytabs.h"
+#include "ui/workspace/tablocation.h"
 
 #include <QByteArrayList>
 
@@ -22,6 +24,16 @@ QString needsShownTab(const KeyContext &context)
     return context.panel.tabBar().isActive() || context.key.state() != OpenKey::State::Nothing
                ? QString()
                : KeyCommands::tr("No key is open.");
+}
+
+/// The command stays enabled while the tabs are hidden, because Ctrl+W would otherwise close the connection.
+void closeShownTab(const KeyContext &context)
+{
+    if (context.navigator.tab().shows(context.panel.tabBar()))
+        context.tabs.close({context.panel.tabBar().current()});
+    else
+        context.showStatus(
+            KeyCommands::tr("No key is shown here. To close the connection, use the File menu."));
 }
 
 void closeOtherTabs(const KeyContext &context)
@@ -62,8 +74,9 @@ QList<KeyCommand> KeyCommands::tabCommands()
          .scope = Scope::Window,
          .section = MenuSection::CloseKey,
          .places = {MenuBar, TabMenu},
+         .staysOnPage = true,
          .whyNot = needsTab,
-         .run = [](const KeyContext &c) { c.tabs.close({c.panel.tabBar().current()}); }},
+         .run = closeShownTab},
         {.id = "keys.closeOtherTabs",
          .text = tr("Close &Other Keys"),
          .places = {TabMenu},

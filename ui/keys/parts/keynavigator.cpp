@@ -18,6 +18,7 @@
 #include "ui/keys/parts/keypanel.h"
 #include "ui/keys/parts/keytabs.h"
 #include "ui/keytree/keytreeview.h"
+#include "ui/tables/tablepanel.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/workspace/tablocation.h"
 #include "ui/workspace/workspace.h"
@@ -139,10 +140,7 @@ void KeyNavigator::connectPanel()
 void KeyNavigator::connectTabs()
 {
     connect(&m_tabs, &KeyTabs::showRequested, this, [this](const KeyTab &tab, bool focusesValue) {
-        if (tab.isFolder)
-            goTo({.kind = Location::Kind::Folder, .name = tab.name});
-        else
-            goToListedKey(tab.name);
+        goToTab(tab);
         m_parts.turnToPage();
         if (focusesValue)
             m_panel.focusValue();
@@ -189,6 +187,13 @@ void KeyNavigator::connectKeys()
     connect(&m_keys.bulk(), &BulkRunner::currentChanged, this, [this] {
         if (const BulkRun *run = m_keys.bulk().current())
             connect(run, &Job::finished, this, [this] { m_targetUpdate.start(); });
+    });
+    connect(&m_keys.feed(), &LiveFeed::applied, this, &KeyNavigator::goToRenamed, Qt::QueuedConnection);
+    connect(&m_keys.pending(), &PendingChanges::renamed, this, [this](const Stage::Renames &renames) {
+        m_tab.renameKeys(m_keys.store().api(), [&renames](const QByteArray &name) {
+            return renames.value(name, {name, {}}).key;
+        });
+        goToRenamed();
     });
 }
 
@@ -439,6 +444,11 @@ void KeyNavigator::goToListedKey(const QByteArray &key, Arrival arrival)
     goTo(locationOfRow(rowOfName(key), m_browser.listedQuery()), arrival);
 }
 
+void KeyNavigator::goToTab(const KeyTab &tab)
+{
+    tab.isFolder ? goTo({.kind = Location::Kind::Folder, .name = tab.name}) : goToListedKey(tab.name);
+}
+
 void KeyNavigator::openTyped(const QByteArray &key, bool exactly)
 {
     const QByteArray folder = directoryNamed(key, m_keys.index().separator());
@@ -521,7 +531,16 @@ void KeyNavigator::goToRenamed()
     if (!row.isValid())
         return;
     const bool hadFocus = m_panel.isAncestorOf(m_panel.window()->focusWidget());
-    goTo(locationOfRow(tree.targetAt(row), m_browser.listedQuery()));
+    const QByteArray old = m_panel.oldNameOfShownRun();
+    const KeyTarget renamed = tree.targetAt(row);
+    goTo(locationOfRow(renamed, m_browser.listedQuery()));
+    if (!old.isEmpty()) {
+        m_tab.renameKeys(m_keys.store().api(), [&](const QByteArray &place) {
+            const bool isMoved = renamed.isKey() ? place == old : place.startsWith(old);
+            return isMoved ? QByteArray(name + place.sliced(old.size())) : place;
+        });
+        m_keys.index().purge(); // or the rows would move again when the old row goes
+    }
     if (hadFocus && !m_browser.search().isActive())
         focusList();
 }

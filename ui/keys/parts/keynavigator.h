@@ -19,6 +19,7 @@ class KeyTabs;
 class ListAndPage;
 class OpenKey;
 class TabLocation;
+struct KeyTab;
 
 /// Moves one view of the Keys page: makes its list, its tabs and its panel show a location, and tells the
 /// tab about each move. Before the panel shows something else, the navigator flushes the editor's keystrokes
@@ -58,6 +59,8 @@ public:
     void goToKey(const QByteArray &key);
     /// Like goToKey(), but unless `exactly` is set, `key` may also name a folder.
     void openTyped(const QByteArray &key, bool exactly);
+    /// Shows the key or folder, and leaves the focus where it is.
+    void goToTab(const KeyTab &tab);
     /// Selects the folder in the tree, and gives the tree the focus.
     void goToFolder(const QByteArray &prefix);
     /// Continues the unsaved edit of `key`. An empty key reopens the New Key form.

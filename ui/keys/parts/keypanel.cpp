@@ -44,6 +44,7 @@
 #include <QApplication>
 #include <QHBoxLayout>
 #include <QPushButton>
+#include <QShortcut>
 
 namespace etcdscope {
 
@@ -75,6 +76,9 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
     m_empty->setObjectName(QStringLiteral("panelEmpty"));
     m_stack->addWidget(m_empty);
     m_stack->addWidget(m_page);
+    m_header->parts().setContentsMargins(0, 0, 0, 0);
+    m_header->parts().addWidget(m_tabBar);
+    new QShortcut(Qt::Key_Escape, m_tabBar, this, &KeyPanel::left, Qt::WidgetShortcut);
     framePage(*this, {.header = m_header, .content = m_stack, .notes = {m_kept, m_note}});
     m_kept->setObjectName(QStringLiteral("keptNote"));
     m_note->setObjectName(QStringLiteral("bulkNote"));
@@ -119,22 +123,8 @@ void KeyPanel::updateTabBar()
     const bool showsFolder =
         page == m_folder || (page == m_folderHistory && !m_folderHistory->folder().isEmpty());
     m_tabBar->setActive(page == m_page || page == m_history || showsFolder);
-    moveTabsTo(page == m_page            ? m_page->header()
-               : page == m_history       ? m_history->header()
-               : page == m_folderHistory ? m_folderHistory->header()
-               : page == m_folder        ? m_folder->header()
-                                         : *m_header);
-    m_header->setVisible(page == m_empty && m_tabBar->count() > 0);
-}
-
-/// There is one tab bar, and each page has the rest of its header to itself.
-void KeyPanel::moveTabsTo(FrameRow &header)
-{
-    const bool hasTabs = m_tabBar->count() > 0;
-    if (m_tabBar->parentWidget() != &header)
-        header.parts().insertWidget(0, m_tabBar, 1);
-    header.parts().setContentsMargins(hasTabs ? 0 : 8, 0, &header == m_header ? 0 : 8, 0);
-    m_tabBar->setVisible(hasTabs);
+    m_header->setVisible(m_tabBar->count() > 0 &&
+                         (m_tabBar->isActive() || page == m_empty || page == m_folderHistory));
 }
 
 void KeyPanel::offerNewKey()
@@ -186,8 +176,9 @@ void KeyPanel::showKey()
 void KeyPanel::showHistory()
 {
     if (!m_history) {
-        m_history = new KeyHistoryPage(m_tab.openTabs, m_key, m_target, m_snapshot,
-                                       m_snapshot ? m_tab.observers.outcomeMatching() : nullptr, this);
+        m_history =
+            new KeyHistoryPage(m_tab.openTabs, m_key, m_target, m_snapshot,
+                               m_snapshot ? m_tab.observers.outcomeMatching() : nullptr, m_actions, this);
         m_stack->addWidget(m_history);
         connect(m_history, &KeyHistoryPage::noted, this, &KeyPanel::noted);
         connect(m_history, &KeyHistoryPage::left, this, [this] {
@@ -214,7 +205,7 @@ void KeyPanel::showFolderHistory(const ToFolderHistory &destination)
                                    .openTabs = m_tab.openTabs,
                                    .visits = m_link.api() == Api::V3 ? m_tab.observers.visits() : nullptr,
                                    .namesFile = names ? names->path() : QString()},
-                                  this);
+                                  m_actions, this);
         m_stack->addWidget(m_folderHistory);
         connect(m_folderHistory, &FolderHistoryPage::left, this, &KeyPanel::sheetLeft);
         connect(m_folderHistory, &FolderHistoryPage::selectionChanged, this,
@@ -262,9 +253,7 @@ FolderPage &KeyPanel::folderPage()
         return *m_folder;
     m_folder = new FolderPage(m_keys, m_actions, m_target, m_tab.actions, m_recognizeApps, this);
     m_stack->addWidget(m_folder);
-    moveTabsTo(*m_header); // so that Tab reaches them before every page
     orderTabsByLayout(*this);
-    updateTabBar();
     TablePanel *const table = &m_folder->table();
     connect(m_folder, &FolderPage::left, this, &KeyPanel::left);
     connect(m_folder, &FolderPage::folderRequested, this, &KeyPanel::folderRequested);
@@ -390,10 +379,10 @@ DeleteSheet &KeyPanel::deleteSheet()
     m_delete = new DeleteSheet(m_keys, m_target, this);
     connect(m_delete, &DeleteSheet::staged, this, &KeyPanel::stage);
     connect(m_delete, &DeleteSheet::started, this, &KeyPanel::showRun);
-    connect(m_delete, &DeleteSheet::cancelled, this, &KeyPanel::sheetLeft);
+    connect(m_delete, &DeleteSheet::cancelled, this, &KeyPanel::leaveSheet);
     connect(m_delete, &DeleteSheet::keyConfirmed, this,
             [this](const QByteArray &key, const std::optional<Entry> &entry) {
-                emit sheetLeft();
+                leaveSheet();
                 if (entry)
                     m_key.remove(*entry, m_delete->consent());
                 else
@@ -428,9 +417,9 @@ void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind,
             m_newName = newName;
         });
         connect(m_rename, &RenameSheet::staged, this, &KeyPanel::stage);
-        connect(m_rename, &RenameSheet::cancelled, this, &KeyPanel::sheetLeft);
+        connect(m_rename, &RenameSheet::cancelled, this, &KeyPanel::leaveSheet);
         connect(m_rename, &RenameSheet::setAside, this, [this](const QString &kept) {
-            emit sheetLeft();
+            leaveSheet();
             showKept(kept, [this] {
                 m_rename->resume();
                 show(m_rename);
@@ -438,6 +427,7 @@ void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind,
             });
         });
     }
+    m_oldName = kind == BulkKind::Rename && selection.isOne() ? selection.only.bytes : QByteArray();
     m_rename->present(selection, kind, pastedAs);
     show(m_rename);
     m_rename->focusFirst();
@@ -446,9 +436,9 @@ void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind,
 void KeyPanel::showTimeToLive(const std::vector<QByteArray> &keys)
 {
     auto *const sheet = new TimeToLiveSheet(m_keys, m_target, keys);
-    connect(sheet, &Sheet::cancelled, this, &KeyPanel::sheetLeft);
+    connect(sheet, &Sheet::cancelled, this, &KeyPanel::leaveSheet);
     connect(sheet, &Sheet::cancelled, sheet, &QObject::deleteLater);
-    connect(sheet, &TimeToLiveSheet::finished, this, &KeyPanel::sheetLeft);
+    connect(sheet, &TimeToLiveSheet::finished, this, &KeyPanel::leaveSheet);
     connect(sheet, &TimeToLiveSheet::reported, this, [this, sheet](const QString &text, bool isComplete) {
         isComplete ? emit noted(text) : m_kept->showMessage(Severity::Warning, text);
         sheet->deleteLater();
@@ -465,7 +455,19 @@ void KeyPanel::stage(const std::function<StagedChanges()> &changes)
         emit noted(tr("%Ln change(s) staged. Keys created from now on are not included.", nullptr,
                       int(m_keys.stage().counts().changes)));
     });
-    emit sheetLeft();
+    leaveSheet();
+}
+
+/// A tool below the sheet, such as History, stays as it is.
+void KeyPanel::leaveSheet()
+{
+    if (!shownTool())
+        return emit sheetLeft();
+    show(m_stack->currentWidget());
+    if (m_focusBelowSheet && m_focusBelowSheet->isVisible())
+        m_focusBelowSheet->setFocus(Qt::OtherFocusReason);
+    else
+        focusValue();
 }
 
 void KeyPanel::showRun()
@@ -520,14 +522,13 @@ void KeyPanel::show(QWidget *page)
     if (m_folderHistory && page != m_folderHistory && !qobject_cast<Sheet *>(page))
         m_folderHistory->leave();
     m_newName.clear();
-    const bool isOnTabs = window()->focusWidget() == m_tabBar;
     auto *const sheet = qobject_cast<Sheet *>(page);
     if (!sheet)
         m_stack->setCurrentWidget(page);
+    else if (!m_layer->sheet())
+        m_focusBelowSheet = window()->focusWidget();
     m_layer->setSheet(sheet);
     updateTabBar();
-    if (isOnTabs && !sheet && m_tabBar->isVisible()) // the arrow keys go on from tab to tab
-        m_tabBar->setFocus(Qt::OtherFocusReason);
     updateNote();
     emit frontChanged();
 }

@@ -12,6 +12,7 @@
 #include "ui/text/destination.h"
 #include "ui/workspace/workspacespec.h"
 
+#include <QPointer>
 #include <QTimer>
 #include <QWidget>
 
@@ -84,6 +85,8 @@ public:
     [[nodiscard]] bool showsSeveral() const;
     /// While the renaming or duplicating of one row is shown, its new name; otherwise empty.
     [[nodiscard]] const QByteArray &newNameOfShownRun() const { return m_newName; }
+    /// The name that newNameOfShownRun() replaces; empty for a duplicate.
+    [[nodiscard]] const QByteArray &oldNameOfShownRun() const { return m_oldName; }
     void showRun();
     /// Whether a bulk operation is shown.
     [[nodiscard]] bool showsRun() const;
@@ -159,7 +162,7 @@ private:
     void leaveNewKey();
     void offerNewKey();
     void updateTabBar();
-    void moveTabsTo(FrameRow &header);
+    void leaveSheet();
     void stage(const std::function<StagedChanges()> &changes);
     /// The sheet, or else the page.
     [[nodiscard]] QWidget *front() const;
@@ -175,11 +178,13 @@ private:
     const TabContext m_tab;
     QAction *m_recognizeApps;
     QByteArray m_newName; // see newNameOfShownRun()
+    QByteArray m_oldName;
     qint64 m_several = 0; // selected rows, while their number is shown
-    FrameRow *m_header;   // has the tabs while the page has no header for them
+    FrameRow *m_header;   // the row of the tabs
     KeyTabBar *m_tabBar;
     QStackedWidget *m_stack;
     SheetLayer *m_layer;
+    QPointer<QWidget> m_focusBelowSheet;
     EmptyView *m_empty;
     KeyPage *m_page;
     NewKeyPage *m_newKey = nullptr; // made when it is needed

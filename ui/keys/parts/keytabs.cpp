@@ -132,8 +132,8 @@ void KeyTabs::close(const QList<KeyTab> &tabs)
 
 void KeyTabs::renameTabs(const Stage::Renames &renames)
 {
-    const QByteArrayList pinned = m_bar.pinnedKeys();
-    for (const QByteArray &key : pinned) {
+    const QByteArrayList keys = m_bar.keys();
+    for (const QByteArray &key : keys) {
         const auto to = renames.constFind(key);
         if (to == renames.cend() || m_key.keys().drafts().contains(key))
             continue;
