@@ -91,11 +91,12 @@ void Arrival::operationFinished(const Operation &operation)
 void Arrival::proceed()
 {
     Link *const first = m_view.session().firstLink();
-    auto *const keys = qobject_cast<KeysWorkspace *>(m_view.workspace("keys"));
-    if (m_done || !first || !keys)
-        return;
     // The key opens with the first rows. Later it would take away the key that the user has opened meanwhile.
-    if (m_key && (isThere() || first->keys().index().rowCount(rootDirectory) > 0)) {
+    const bool opensKey = m_key && first && first->keys().index().rowCount(rootDirectory) > 0;
+    if (m_done || !(isThere() || opensKey))
+        return;
+    auto *const keys = qobject_cast<KeysWorkspace *>(m_view.workspace("keys"));
+    if (m_key) {
         const QByteArray key = *std::exchange(m_key, std::nullopt);
         const bool hasTyped = keys->openView().navigator().location().origin == Location::Origin::TypedName;
         // As the first row it may be open already, and going there again would close its history.
