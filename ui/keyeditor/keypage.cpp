@@ -225,7 +225,7 @@ void KeyPage::buildLayout(Link &link)
 
 void KeyPage::resizeEvent(QResizeEvent *)
 {
-    const bool isNarrow = width() < 42 * fontMetrics().height(); // the path needs the room
+    const bool isNarrow = width() < 48 * fontMetrics().height(); // the path needs the room
     m_history->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
 }
 

@@ -6,6 +6,7 @@
 #include "core/keys/rowdetails.h"
 #include "core/models/keytreemodel.h"
 #include "core/tables/slots.h"
+#include "ui/keybulk/bulktext.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keyeditor/keytabbar.h"
 #include "ui/keyeditor/newkeypage.h"
@@ -523,7 +524,8 @@ void KeyNavigator::startNewKey(const QByteArray &beginning, bool isDirectory)
 void KeyNavigator::goToRenamed()
 {
     const QByteArray name = m_panel.newNameOfShownRun();
-    if (name.isEmpty() || m_keys.bulk().isBusy())
+    const BulkRun *const run = m_keys.bulk().current();
+    if (name.isEmpty() || !run || !isAllDone(*run)) // a report of skipped keys stays
         return;
     const KeyTreeView &tree = m_browser.tree();
     const QModelIndex key = tree.keys().indexOf(name);
