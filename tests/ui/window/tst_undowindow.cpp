@@ -152,7 +152,8 @@ private slots:
         const QByteArray before = all();
         open();
         QVERIFY(goTo("/old/") && w->trigger("keys.rename") && w->type("renameName", "/new/") &&
-                w->confirm("rename") && w->click("bulkRunUndo") && apply());
+                w->confirm("rename") && w->says("status.offer", "Undo") && w->click("status.offer") &&
+                apply());
         QCOMPARE(all(), before);
         QCOMPARE(field("/old/a", "ModRevision"), field("/old/c", "ModRevision"));
         QCOMPARE(field("/old/b", "Lease"), lease);
