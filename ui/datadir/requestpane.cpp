@@ -15,6 +15,7 @@
 #include "ui/widgets/headersort.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/layouts.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/plaintext.h"
@@ -141,7 +142,7 @@ void RequestPane::buildLayout()
     m_table->setObjectName(QStringLiteral("requestKeys"));
     m_table->setAccessibleName(tr("Affected keys"));
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setTextElideMode(Qt::ElideMiddle);
+    m_table->setItemDelegate(new NameDelegate(0, m_table));
     explainFixedOrder(*m_table->horizontalHeader(), tr("These keys are always sorted by name."));
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_tools->parts().addLayout(newSegments(

@@ -32,6 +32,7 @@ public:
         ListCell cell = m_model.cell(index.row(), index.column());
         const QString note = std::exchange(cell.second, {});
         QStyleOptionViewItem look = option;
+        look.index = cell.isFixed && note.isEmpty() ? index : QModelIndex();
         const RequestRows::Mark *const mark = m_model.rows().headingOrFaultAt(index.row());
         if (mark) {
             const QColor ground = mark->head

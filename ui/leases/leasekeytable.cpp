@@ -8,6 +8,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/layouts.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/taborder.h"
 
 namespace etcdscope {
@@ -19,9 +20,9 @@ LeaseKeyTable::LeaseKeyTable(const QString &name, QWidget *parent)
     const auto cell = [this](const QByteArray &key, int column) -> ListCell {
         const Entry *const entry = m_contents.entryOf(key);
         if (column == 0 && m_isDoomed)
-            return {.text = tr("− %1").arg(shortName(key)), .tone = Tone::Removed, .isFixed = true};
+            return {.text = tr("− %1").arg(listedName(key)), .tone = Tone::Removed, .isFixed = true};
         if (column == 0)
-            return {.text = shortName(key), .isFixed = true};
+            return {.text = listedName(key), .isFixed = true};
         if (!entry)
             return {.text = column == 1 ? tr("not read") : QString(), .tone = Tone::Muted};
         if (column == 2)

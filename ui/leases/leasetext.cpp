@@ -7,6 +7,7 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
+#include "ui/widgets/namefit.h"
 
 #include <QStringList>
 
@@ -45,7 +46,7 @@ ListCell LeaseText::keys(const KnownLease &lease)
     if (const QString what = purpose(lease); !what.isEmpty())
         second += what;
     second += leaseText(lease.id);
-    ListCell cell{.text = shortName(lease.firstKey),
+    ListCell cell{.text = listedName(lease.firstKey),
                   .second = second.join(tr(" · ")),
                   .isFixed = !lease.firstKey.isEmpty()};
     if (lease.firstKey.isEmpty())

@@ -8,6 +8,7 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
+#include "ui/widgets/namefit.h"
 
 #include <QDateTime>
 #include <QStringList>
@@ -68,7 +69,7 @@ bool LockText::hasExpired() const
 
 ListCell LockText::name() const
 {
-    return {.text = shortName(m_lock.recipe() == LockRecipe::Kubernetes ? m_lock.name : m_lock.place()),
+    return {.text = listedName(m_lock.recipe() == LockRecipe::Kubernetes ? m_lock.name : m_lock.place()),
             .second = recipe(m_lock.recipe(), m_lock.isElection),
             .glyph = m_lock.isElection ? Glyph::Flag : Glyph::Locked,
             .isFixed = true};

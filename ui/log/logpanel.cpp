@@ -11,6 +11,7 @@
 #include "ui/widgets/headersort.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/listhabits.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/valueclipboard.h"
@@ -235,6 +236,7 @@ void LogPanel::buildTable()
                       {.min = 13, .priority = 0},
                       {.min = 12, .priority = 1},
                       {.min = 21}});
+    m_table->setItemDelegate(new NameDelegate(OperationLogModel::Key, m_table));
     m_table->addAction(ColumnPolicy::of(*m_table)->menu().menuAction());
 
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {

@@ -6,6 +6,7 @@
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/flatcells.h"
 #include "ui/widgets/headersort.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/textdirection.h"
 
@@ -75,8 +76,7 @@ protected:
     }
 
 private:
-    /// Paints the key with its folder path in a muted color. A narrow column shortens the path and the name
-    /// apart, because keys such as `web/config.yaml` and `db/config.yaml` differ only in their folder.
+    /// Paints the key with its folder path in a muted color.
     void paintKey(QPainter &painter, QStyleOptionViewItem option, const QModelIndex &index) const
     {
         initStyleOption(&option, index);
@@ -92,11 +92,8 @@ private:
         const QFontMetrics metrics(monospaceFont());
         QRect room =
             style.subElementRect(QStyle::SE_ItemViewItemText, &option, option.widget).adjusted(4, 0, -4, 0);
-        const qsizetype nameBegin = option.text.lastIndexOf(u'/') + 1;
-        const QString wholeName = option.text.sliced(nameBegin);
-        const int pathWidth =
-            std::max(room.width() - metrics.horizontalAdvance(wholeName) - 1, room.width() * 3 / 5);
-        const QString path = metrics.elidedText(option.text.first(nameBegin), Qt::ElideMiddle, pathWidth);
+        const QString shown = fitName(option, option.text, metrics, room.width());
+        const QString path = shown.first(shown.lastIndexOf(u'/') + 1);
         const auto behind =
             option.state.testFlag(QStyle::State_Selected) ? QPalette::Highlight : QPalette::Base;
         painter.setFont(monospaceFont());
@@ -105,7 +102,7 @@ private:
         room.setLeft(room.left() + metrics.horizontalAdvance(path));
         painter.setPen(readable(option.palette.color(QPalette::Text), option.palette.color(behind)));
         drawInOwnDirection(painter, room, Qt::AlignLeft | Qt::AlignAbsolute | Qt::AlignVCenter,
-                           metrics.elidedText(wholeName, Qt::ElideMiddle, room.width()));
+                           shown.sliced(path.size()));
         painter.restore();
     }
 

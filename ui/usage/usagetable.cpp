@@ -9,6 +9,7 @@
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/menubutton.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 
 #include <QEvent>
@@ -21,7 +22,6 @@
 #include <QPainterPath>
 #include <QScrollArea>
 #include <QScrollBar>
-#include <QStyledItemDelegate>
 
 #include <algorithm>
 #include <array>
@@ -55,11 +55,11 @@ constexpr std::array<UsageColumnSpec, usageColumnCount - 1> usageColumnSpecs{{
     {UsageColumn::Revisions, 11, "revisions"},
 }};
 
-class UsageCellDelegate final : public QStyledItemDelegate
+class UsageCellDelegate final : public NameDelegate
 {
 public:
     UsageCellDelegate(UsageModel &model, QObject *parent)
-        : QStyledItemDelegate(parent)
+        : NameDelegate(int(UsageColumn::Name), parent)
         , m_model(model)
     {
     }
@@ -72,7 +72,7 @@ public:
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        QStyledItemDelegate::paint(painter, option, index);
+        NameDelegate::paint(painter, option, index);
         if (UsageColumn(index.column()) != UsageColumn::Trend)
             return;
         const std::optional<WriteRate> &rate = m_model.rateOf(m_model.nodeAt(index));
@@ -153,7 +153,6 @@ UsageTable::UsageTable(UsageModel &model, QWidget *parent)
     setUniformRowHeights(true);
     setAllColumnsShowFocus(true);
     setIndentation(16);
-    setTextElideMode(Qt::ElideMiddle);
     header()->setSectionsMovable(false);
     header()->setSectionsClickable(true);
     header()->setSortIndicator(-1, Qt::DescendingOrder);

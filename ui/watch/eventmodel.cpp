@@ -15,6 +15,7 @@
 #include "ui/values/linecache.h"
 #include "ui/values/linetext.h"
 #include "ui/widgets/listhabits.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
@@ -253,7 +254,7 @@ QString EventModel::eventText(const WatchEvent &event) const
 QString EventModel::subjectText(const WatchEvent &event)
 {
     if (!event.isMarker())
-        return shortName(event.key);
+        return listedName(event.key);
     if (event.kind == WatchEvent::Kind::Restarted)
         return tr("Cluster data replaced");
     return event.missedFrom > 0 ? tr("Changes %1 to %2 are missing")

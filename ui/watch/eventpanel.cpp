@@ -22,6 +22,7 @@
 #include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/headersort.h"
 #include "ui/widgets/layouts.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/readingline.h"
@@ -89,6 +90,7 @@ EventPanel::EventPanel(const EventLog &log, const QList<MessageBar *> &notices, 
                                           {.min = 16, .max = ColumnRule::unlimited},
                                           {.min = 12, .max = 17},
                                           {.max = ColumnRule::unlimited}});
+    m_table->setItemDelegate(new NameDelegate(EventModel::KeyColumn, m_table));
     m_table->setAccessibleName(tr("Events"));
     explainFixedOrder(
         *m_table->horizontalHeader(),

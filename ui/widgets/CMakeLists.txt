@@ -108,6 +108,8 @@ etcdscope_room(
   menubutton.h
   messagebar.cpp
   messagebar.h
+  namefit.cpp
+  namefit.h
   noteline.cpp
   noteline.h
   pagestack.h

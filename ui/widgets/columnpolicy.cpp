@@ -97,7 +97,22 @@ void ColumnPolicy::forgetWidths()
 {
     m_userWidths.clear();
     m_numberWidths.clear();
+    m_nameWidths.clear();
+    m_textWidths.clear();
     m_userChoices.clear();
+}
+
+void ColumnPolicy::requestRoom(int column, int pixels)
+{
+    m_nameWidths[column] = std::max(m_nameWidths.value(column), m_head.sectionSize(column) + pixels);
+}
+
+const QStringList &ColumnPolicy::textsOnScreen(int column)
+{
+    QStringList &texts = m_textsOnScreen[column];
+    for (const QModelIndex &cell : texts.isEmpty() ? cellsOnScreen(column) : QModelIndexList())
+        texts += cell.data().toString();
+    return texts;
 }
 
 bool ColumnPolicy::hasPriorities() const
@@ -179,6 +194,24 @@ QList<ColumnPolicy::Column> ColumnPolicy::columnsThatFit(int room) const
     return columns;
 }
 
+/// A column of values can use any width, so it keeps a quarter of the list.
+void ColumnPolicy::widenNames(QList<Column> &columns, int room) const
+{
+    const auto names =
+        std::ranges::find_if(columns, [this](const Column &one) { return m_nameWidths.contains(one.index); });
+    if (names == columns.end())
+        return;
+    for (Column &one : columns) {
+        const bool hasValues = m_rules.value(one.index).max == ColumnRule::unlimited;
+        const int needed = std::max(one.floor, hasValues ? room / 4 : m_textWidths.value(one.index));
+        const int given = std::min(one.width - needed, m_nameWidths[names->index] - names->width);
+        if (given > 0 && &one != &*names) {
+            one.width -= given;
+            names->width += given;
+        }
+    }
+}
+
 void ColumnPolicy::layOutColumns()
 {
     if (m_isArranging)
@@ -202,6 +235,7 @@ void ColumnPolicy::layOutColumns()
         growing[i]->width += more;
         spare -= more;
     }
+    widenNames(columns, room);
 
     Column *content = nullptr;
     for (Column &one : columns)
@@ -249,29 +283,42 @@ void ColumnPolicy::recordUserResize(int column, int before, int now)
     layOutColumns();
 }
 
-void ColumnPolicy::measureNumbers()
+QModelIndexList ColumnPolicy::cellsOnScreen(int column) const
 {
+    QModelIndexList cells;
+    const int x = m_head.sectionViewportPosition(column) + 1;
+    for (int y = 0; y < m_view.viewport()->height();) {
+        const QModelIndex cell = m_view.indexAt({x, y});
+        if (!cell.isValid())
+            break;
+        const QRect place = m_view.visualRect(cell);
+        y = std::max(y, place.bottom()) + 1;
+        if (place.width() <= m_head.sectionSize(column)) // skip a heading that spans several columns
+            cells += cell;
+    }
+    return cells;
+}
+
+void ColumnPolicy::measureCells()
+{
+    constexpr int iconWidth = 25; // the model does not say whether a text has an icon
     m_isMeasureDue = false;
-    bool isCut = false;
+    bool isCut = !m_nameWidths.isEmpty();
     for (int column = 0; column < count(); ++column) {
         const int side = m_view.model()->headerData(column, Qt::Horizontal, Qt::TextAlignmentRole).toInt();
-        if (!(side & Qt::AlignRight) || m_head.isSectionHidden(column) ||
+        const bool isNumber = side & Qt::AlignRight;
+        if ((!isNumber && m_nameWidths.isEmpty()) || m_head.isSectionHidden(column) ||
             m_rules.value(column).max == ColumnRule::unlimited)
             continue;
-        int &widest = m_numberWidths[column];
-        const int x = m_head.sectionViewportPosition(column) + 1;
-        for (int y = 0; y < m_view.viewport()->height();) {
-            const QModelIndex cell = m_view.indexAt({x, y});
-            if (!cell.isValid())
-                break;
-            const QRect place = m_view.visualRect(cell);
-            y = std::max(y, place.bottom()) + 1;
-            if (place.width() > m_head.sectionSize(column)) // skip a heading that spans several columns
-                continue;
+        int &widest = (isNumber ? m_numberWidths : m_textWidths)[column];
+        for (const QModelIndex &cell : cellsOnScreen(column)) {
             const QVariant font = cell.data(Qt::FontRole);
             const QFontMetrics metrics =
                 font.isValid() ? QFontMetrics(font.value<QFont>()) : m_head.fontMetrics();
-            widest = std::max(widest, metrics.horizontalAdvance(m_cellText(cell)) + columnPadding);
+            const QVariant bothLines = isNumber ? QVariant() : cell.data(Qt::AccessibleTextRole);
+            const int width =
+                metrics.horizontalAdvance(bothLines.isValid() ? bothLines.toString() : m_cellText(cell));
+            widest = std::max(widest, width + columnPadding + (isNumber ? 0 : iconWidth));
         }
         isCut = isCut || widest > m_head.sectionSize(column);
     }
@@ -283,9 +330,11 @@ bool ColumnPolicy::eventFilter(QObject *, QEvent *event)
 {
     if (event->type() == QEvent::Resize || event->type() == QEvent::Show)
         layOutColumns();
+    if (event->type() == QEvent::Paint)
+        m_textsOnScreen.clear();
     // Measure later, because a column must not be resized while it is painted.
     if (event->type() == QEvent::Paint && !std::exchange(m_isMeasureDue, true))
-        QMetaObject::invokeMethod(this, &ColumnPolicy::measureNumbers, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, &ColumnPolicy::measureCells, Qt::QueuedConnection);
     return false;
 }
 

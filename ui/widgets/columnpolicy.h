@@ -3,7 +3,10 @@
 
 #include <QHash>
 #include <QList>
+#include <QMap>
+#include <QModelIndex>
 #include <QObject>
+#include <QStringList>
 
 #include <functional>
 #include <limits>
@@ -33,6 +36,8 @@ struct ColumnRule
 ///   shrinks for a scroll bar and for dragged widths. Without such a column, the rest stays empty.
 /// - Widths do not depend on the cells, so they do not change while data arrives. The exception is a column
 ///   with a right-aligned header: it widens rather than cut a number. Only the rows on screen are read.
+/// - Names get the room first: a column that has cut one takes what the other columns do not need, and keeps
+///   it. See fitName().
 /// - If columns can be hidden by priority, the header's context menu lets the user show or hide any column
 /// but
 ///   the first. The list scrolls sideways if a column that the user wants does not fit. This is not saved.
@@ -59,6 +64,11 @@ public:
     /// Forgets the dragged widths, the measured number widths and the columns that the user has shown or
     /// hidden. Call it when the list gets other columns.
     void forgetWidths();
+    /// Says that a name being painted in this column lacks so many pixels. Of several such columns, the first
+    /// gets the room.
+    void requestRoom(int column, int pixels);
+    /// The texts of the rows that are being painted.
+    [[nodiscard]] const QStringList &textsOnScreen(int column);
     /// Converts pixels to digit widths, rounding up.
     [[nodiscard]] int digitsIn(int pixels) const;
 
@@ -83,18 +93,23 @@ private:
     [[nodiscard]] int digitWidth() const;
     [[nodiscard]] int count() const;
     [[nodiscard]] QList<Column> columnsThatFit(int room) const;
+    void widenNames(QList<Column> &columns, int room) const;
     void layOutColumns();
     void recordUserResize(int column, int before, int now);
-    void measureNumbers();
+    [[nodiscard]] QModelIndexList cellsOnScreen(int column) const;
+    void measureCells();
     void fillMenu();
 
     QAbstractItemView &m_view;
     QHeaderView &m_head;
     QList<ColumnRule> m_rules;
-    QHash<int, int> m_userWidths;   // in pixels
-    QHash<int, int> m_numberWidths; // the widest number seen in each column, in pixels
-    QHash<int, bool> m_userChoices; // true = the user has shown the column, false = has hidden it
-    QMenu *m_menu = nullptr;        // created at its first use
+    QHash<int, int> m_userWidths;            // in pixels
+    QHash<int, int> m_numberWidths;          // the widest number seen in each column, in pixels
+    QMap<int, int> m_nameWidths;             // the width for the widest name that was cut in each column
+    QHash<int, int> m_textWidths;            // the widest text seen in each other column since then
+    QHash<int, QStringList> m_textsOnScreen; // until the list is painted again
+    QHash<int, bool> m_userChoices;          // true = the user has shown the column, false = has hidden it
+    QMenu *m_menu = nullptr;                 // created at its first use
     std::function<QString(const QModelIndex &)> m_cellText;
     bool m_scrolls = false;
     bool m_isArranging = false;

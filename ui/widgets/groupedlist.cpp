@@ -63,7 +63,9 @@ public:
         QStyleOptionViewItem aligned = option;
         aligned.displayAlignment =
             Qt::Alignment(m_model.headerData(index.column(), Qt::Horizontal, Qt::TextAlignmentRole).toInt());
-        paintListCell(*painter, aligned, m_model.cell(index));
+        const ListCell cell = m_model.cell(index);
+        aligned.index = cell.isFixed || index.column() == 0 ? index : QModelIndex();
+        paintListCell(*painter, aligned, cell);
     }
 
 private:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/listcell.h"
 
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/textdirection.h"
 
 #include <QColor>
@@ -66,13 +67,12 @@ void paintListCell(QPainter &painter, const QStyleOptionViewItem &option, const 
         area.setLeft(area.left() + cellGlyphSize + 10);
     }
     const auto write = [&](const QRect &line, const QString &text, const QFont &font,
-                           std::optional<Tone> tone, Qt::TextElideMode cut) {
+                           std::optional<Tone> tone) {
         painter.setFont(font);
         painter.setPen(colourOf(tone));
-        drawInOwnDirection(painter, placed(line),
-                           int(Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft)) |
-                               Qt::TextSingleLine,
-                           QFontMetrics(font).elidedText(text, cut, line.width()));
+        drawInOwnDirection(
+            painter, placed(line),
+            int(Qt::AlignVCenter | (isNumber ? Qt::AlignRight : Qt::AlignLeft)) | Qt::TextSingleLine, text);
     };
     if (cell.share || !cell.second.isEmpty()) {
         const QRect lower = area.adjusted(0, area.height() / 2 + 1, 0, 0);
@@ -87,14 +87,16 @@ void paintListCell(QPainter &painter, const QStyleOptionViewItem &option, const 
             track.setWidth(qRound(lower.width() * std::clamp(*cell.share, 0.0, 1.0)));
             painter.fillRect(placed(track), bar);
         } else {
-            write(lower, wholeFactsThatFit(cell.second, QFontMetrics(small), lower.width()), small,
-                  Tone::Muted, Qt::ElideRight);
+            const QFontMetrics metrics(small);
+            const QString facts = wholeFactsThatFit(cell.second, metrics, lower.width());
+            write(lower, metrics.elidedText(facts, Qt::ElideRight, lower.width()), small, Tone::Muted);
         }
     }
     QFont font = cell.isFixed ? monospaceFont() : option.font;
     font.setBold(cell.isBold);
     font.setStrikeOut(cell.isStruck);
-    write(area, cell.text, font, cell.tone, cell.isFixed ? Qt::ElideMiddle : Qt::ElideRight);
+    const Qt::TextElideMode cut = cell.isFixed ? Qt::ElideMiddle : Qt::ElideRight;
+    write(area, fitName(option, cell.text, QFontMetrics(font), area.width(), cut), font, cell.tone);
     painter.restore();
 }
 

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
+#include "tests/ui/window/viewaudit.h"
 #include "ui/widgets/columnpolicy.h"
+#include "ui/widgets/groupedlist.h"
 #include "ui/widgets/listhabits.h"
+#include "ui/widgets/namefit.h"
+#include "ui/widgets/palette.h"
 #include "ui/widgets/rowtable.h"
 
 #include <QAbstractTableModel>
@@ -135,6 +139,57 @@ private slots:
         m_table->viewport()->update();
         QTRY_VERIFY(widths().last() > 20);
         QVERIFY(m_model->lastRead < 100);
+    }
+
+    void aCutNameTakesTheRoomThatOthersDoNotNeed()
+    {
+        const QString name = u"/services/checkout/instances/eu-central-1/web-1"_s;
+        const auto cell = [&name](const QByteArray &, int column) {
+            return ListCell{.text = column == 0 ? name : u"new"_s, .isFixed = column == 0};
+        };
+        GroupedList list({{u"Key"_s}, {u"Change"_s, 32}, {u"Value"_s}}, GroupedList::Lines::One, cell,
+                         nullptr);
+        list.setNumberedRows(1);
+        list.resize(2 * QFontMetrics(monospaceFont()).horizontalAdvance(name), 200);
+        list.show();
+        const auto isPainted = [&list](const QString &text) {
+            return std::ranges::count(PaintedTexts(*list.viewport()).texts, text, &PaintedTexts::Text::words);
+        };
+        QTRY_COMPARE(isPainted(name), 1);
+        QCOMPARE(isPainted(u"new"_s), 2);
+        QCOMPARE(list.header()->length(), list.viewport()->width());
+    }
+
+    void twoNamesNeverReadTheSame()
+    {
+        QStringList names;
+        for (const char *region : {"eu", "us"}) {
+            for (const char *service : {"cart", "checkout", "checkout-canary"}) {
+                for (const char *instance : {"1", "2", "12"})
+                    names += listedName("/regions/"_ba + region + "/production/services/" + service +
+                                        "/instances/web-" + instance +
+                                        "/settings/of/the/application/that/are/read/at/startup/config.yaml");
+            }
+        }
+        const auto cell = [&names](const QByteArray &row, int) {
+            return ListCell{.text = names[row.toInt()], .isFixed = true};
+        };
+        GroupedList list({{u"Key"_s}}, GroupedList::Lines::One, cell, nullptr);
+        list.setNumberedRows(size_t(names.size()));
+        RowTable table(*list.model(), {0}, nullptr);
+        table.setItemDelegate(new NameDelegate(0, &table));
+        for (QAbstractItemView *const view : std::initializer_list<QAbstractItemView *>{&list, &table}) {
+            view->show();
+            for (const int width : {260, 400, 560}) {
+                view->resize(width, 700);
+                QTRY_COMPARE(view->visualRect(view->model()->index(0, 0)).width(), view->viewport()->width());
+                QSet<QString> painted;
+                const PaintedTexts shown(*view->viewport());
+                for (const PaintedTexts::Text &text : shown.texts)
+                    painted += text.words;
+                QVERIFY2(painted.size() == names.size(), qPrintable(painted.values().join(u'\n')));
+            }
+        }
     }
 
     void onlyDraggedWidthsAreStored()

@@ -13,6 +13,7 @@
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/layouts.h"
+#include "ui/widgets/namefit.h"
 
 #include <QByteArrayList>
 #include <QComboBox>
@@ -74,7 +75,7 @@ ListCell DiffList::cell(const QByteArray &id, int column) const
     if (!key)
         return {};
     if (column == DiffKeyColumn)
-        return {.text = shortName(key->key),
+        return {.text = listedName(key->key),
                 .second = tr("Differs in: %1").arg(DiffText::differingFieldNames(*key)),
                 .isFixed = true};
     if (column == DiffOddColumn)

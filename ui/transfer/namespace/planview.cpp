@@ -6,6 +6,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/headersort.h"
 #include "ui/widgets/listcell.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/textdirection.h"
 
@@ -13,7 +14,6 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QPainter>
-#include <QStyledItemDelegate>
 
 #include <algorithm>
 
@@ -21,11 +21,11 @@ namespace etcdscope {
 
 namespace {
 
-class PlanDelegate final : public QStyledItemDelegate
+class PlanDelegate final : public NameDelegate
 {
 public:
     PlanDelegate(const PlanModel &model, QObject *parent)
-        : QStyledItemDelegate(parent)
+        : NameDelegate(PlanModel::NameColumn, parent)
         , m_model(model)
     {
     }
@@ -44,7 +44,7 @@ public:
             look.state.setFlag(QStyle::State_Enabled, index.flags().testFlag(Qt::ItemIsUserCheckable));
             for (const auto role : {QPalette::Text, QPalette::HighlightedText}) // the name stays readable
                 look.palette.setColor(QPalette::Disabled, role, toneText(option.palette, Tone::Muted));
-            return QStyledItemDelegate::paint(painter, look, index);
+            return NameDelegate::paint(painter, look, index);
         }
         option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
         look.displayAlignment = index.column() == PlanModel::CountColumn ? Qt::AlignRight : Qt::AlignLeft;
@@ -68,7 +68,6 @@ PlanView::PlanView(PlanModel &model, QWidget *parent)
     setFrameShape(QFrame::NoFrame);
     setUniformRowHeights(true);
     setAllColumnsShowFocus(true);
-    setTextElideMode(Qt::ElideMiddle);
     header()->setSectionsMovable(false);
     explainFixedOrder(*header(), tr("The objects are always grouped as the plan has them."));
     new ColumnPolicy(*this, *header(),

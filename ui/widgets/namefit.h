@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QStringList>
+#include <QStyledItemDelegate>
+
+namespace etcdscope {
+
+/// A key as the text of a row. Unlike shortName(), it leaves the cutting to fitName(), up to 400 characters.
+[[nodiscard]] QString listedName(const QByteArray &key);
+
+/// Cuts `name` to `width` pixels. If the usual cut would read like one of `others`, the result keeps the
+/// places in which the names differ: "/servi…/web-1/…onfig".
+[[nodiscard]] QString elideApart(const QString &name, const QStringList &others, const QFontMetrics &metrics,
+                                 int width, Qt::TextElideMode mode = Qt::ElideMiddle);
+
+/// Returns what to paint for the name in `cell`, which needs its `widget` and `index`. A name that does not
+/// fit asks the list's ColumnPolicy for room, and is cut apart from the other names on screen.
+[[nodiscard]] QString fitName(const QStyleOptionViewItem &cell, const QString &name,
+                              const QFontMetrics &metrics, int width,
+                              Qt::TextElideMode mode = Qt::ElideMiddle);
+
+/// Paints a column of names with fitName(), in a list whose cells the style paints.
+class NameDelegate : public QStyledItemDelegate
+{
+public:
+    NameDelegate(int nameColumn, QObject *parent);
+
+    void paint(QPainter *painter, const QStyleOptionViewItem &option,
+               const QModelIndex &index) const override;
+
+private:
+    const int m_nameColumn;
+};
+
+} // namespace etcdscope
