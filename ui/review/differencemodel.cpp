@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/review/differencemodel.h"
 
-#include "ui/text/keytext.h"
 #include "ui/values/linetext.h"
 #include "ui/widgets/headersort.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/plaintext.h"
 
 #include <algorithm>
@@ -28,6 +28,7 @@ void DifferenceModel::setItems(std::vector<State> states)
     m_lines->clear();
     m_states = std::move(states);
     ++m_generation;
+    matchNames();
     listRows();
     endResetModel();
 }
@@ -45,6 +46,20 @@ void DifferenceModel::setShownKinds(const Kinds &kinds)
     sort(m_sortColumn, m_order);
 }
 
+void DifferenceModel::setNameFilter(std::function<bool(const QByteArray &)> matches)
+{
+    m_nameFilter = std::move(matches);
+    matchNames();
+    sort(m_sortColumn, m_order);
+}
+
+void DifferenceModel::matchNames()
+{
+    m_hasOtherName.assign(m_states.size(), false);
+    for (size_t item = 0; m_nameFilter && !isLocked() && item < m_states.size(); ++item)
+        m_hasOtherName[item] = !m_nameFilter(nameOf(item));
+}
+
 void DifferenceModel::sort(int column, Qt::SortOrder order)
 {
     beginResetModel();
@@ -57,7 +72,8 @@ void DifferenceModel::sort(int column, Qt::SortOrder order)
 bool DifferenceModel::isShown(size_t item) const
 {
     const State &state = m_states[item];
-    return !state.isHidden && (isLocked() ? state.kind != Kind::Same : m_kinds[size_t(state.kind)]);
+    return !state.isHidden && !m_hasOtherName[item] &&
+           (isLocked() ? state.kind != Kind::Same : m_kinds[size_t(state.kind)]);
 }
 
 bool DifferenceModel::isChosen(size_t item) const
@@ -168,7 +184,7 @@ QVariant DifferenceModel::data(const QModelIndex &index, int role) const
     const size_t item = itemOfRow(index.row());
     const auto text = [this, item, column = index.column()] {
         if (column == KeyColumn)
-            return shortName(nameOf(item));
+            return listedName(nameOf(item));
         return column == ChangeColumn ? changeOf(item).text : timeTextOf(item);
     };
     switch (role) {

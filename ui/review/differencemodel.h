@@ -49,6 +49,8 @@ public:
     [[nodiscard]] size_t itemOfRow(int row) const { return m_shown[size_t(row)]; }
     [[nodiscard]] int rowOfItem(size_t item) const; ///< -1 if it is filtered out
     void setShownKinds(const Kinds &kinds);
+    /// Shows only the keys whose names match, also among later items. Null shows all.
+    void setNameFilter(std::function<bool(const QByteArray &)> matches);
     /// True if the items are only the start of a longer list. Checks and filters cannot be changed then.
     [[nodiscard]] virtual bool isLocked() const { return false; }
 
@@ -98,6 +100,7 @@ protected:
     [[nodiscard]] QString valueChangeText(const LineCache::Row &row) const;
 
 private:
+    void matchNames();
     void listRows();
     void countChecks();
     void announceChecks();
@@ -106,6 +109,8 @@ private:
     std::vector<State> m_states;
     quint64 m_generation = 0;
     Kinds m_kinds = {true, true, true, false};
+    std::function<bool(const QByteArray &)> m_nameFilter;
+    std::vector<bool> m_hasOtherName; // by item: m_nameFilter hides it
     int m_sortColumn = KeyColumn;
     Qt::SortOrder m_order = Qt::AscendingOrder;
     std::vector<size_t> m_shown;

@@ -58,18 +58,20 @@ DifferenceModel::State CopyModel::initialState(const Key &key) const
 void CopyModel::setPreview(Keys keys, const Facts &facts)
 {
     for (size_t item = 0; item < states().size(); ++item) {
-        if (const Key &key = keyOf(item); !states()[item].isChecked && m_options.wants(key.standing))
-            m_unchecked.insert(key.pair->name);
+        const Key &key = keyOf(item);
+        if (const bool isChecked = states()[item].isChecked; isChecked != m_options.wants(key.standing))
+            m_byHand.insert(key.pair->name, isChecked ? std::optional(key.standing) : std::nullopt);
     }
     std::swap(m_listing, keys);
     m_facts = facts;
     std::vector<State> fresh;
     if (m_listing) {
-        const QSet<QByteArray> unchecked = std::exchange(m_unchecked, {});
+        const auto byHand = std::exchange(m_byHand, {});
         fresh.reserve(m_listing->keys.size());
         for (const Key &key : m_listing->keys) {
             State &state = fresh.emplace_back(initialState(key));
-            state.isChecked = state.isChecked && (isLocked() || !unchecked.contains(key.pair->name));
+            if (key.pair && !isLocked() && byHand.contains(key.pair->name))
+                state.isChecked = byHand[key.pair->name] == key.standing;
         }
     }
     setItems(std::move(fresh));

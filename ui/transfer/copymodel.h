@@ -4,10 +4,11 @@
 #include "core/transfer/survey.h"
 #include "ui/review/differencemodel.h"
 
-#include <QSet>
+#include <QHash>
 
 #include <array>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace etcdscope {
@@ -48,9 +49,10 @@ public:
     /// The arguments are those of a Survey. Call it on a worker.
     [[nodiscard]] static Keys listKeys(const QList<SharedPair> &rows, const QByteArrayList &sameNames,
                                        const QByteArray &prefix);
-    /// `keys` may be null. Keys that the user has unchecked stay so, until forgetChecks().
+    /// `keys` may be null. The user's checks stay until forgetChecks(). A check that the user has set
+    /// is dropped if the key's standing has changed, for example to a conflict.
     void setPreview(Keys keys, const Facts &facts);
-    void forgetChecks() { m_unchecked.clear(); }
+    void forgetChecks() { m_byHand.clear(); }
     /// Another choice for existing keys checks or unchecks them anew.
     void setOptions(const CopyChoices &options);
     void setFormats(const std::array<FormatRules, 2> &formats);
@@ -72,7 +74,8 @@ private:
     Facts m_facts;
     CopyChoices m_options;
     std::array<FormatRules, 2> m_formats;
-    QSet<QByteArray> m_unchecked;
+    QHash<QByteArray, std::optional<KeyPair::Standing>>
+        m_byHand; // what a key was checked as; empty = unchecked
 };
 
 } // namespace etcdscope

@@ -402,9 +402,7 @@ void CopyPage::showRows(CopyModel::Keys keys)
     const PairCounts &counts = found.counts();
     const QString onlySource = m_source->isFile()     ? tr("Only in the file")
                                : m_source->isFolder() ? tr("Only in the folder")
-                               : m_source->keys() == m_destination->keys()
-                                   ? tr("Only in source")
-                                   : tr("Only in %1").arg(shortTitle(*m_source));
+                                                      : tr("Only in %1").arg(shortTitle(*m_source));
     m_view->setFilters({tr("Different"), onlySource, {}, tr("Same")},
                        {formatNumber(counts.of(Changed) + counts.of(Conflicting)),
                         formatNumber(counts.of(New) + counts.of(Unfit)),

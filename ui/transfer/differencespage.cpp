@@ -269,7 +269,7 @@ void DifferencesPage::showChangedSides()
     const bool inTarget = hasSideChanged(sideOfTarget());
     const QString text = inSource && inTarget ? tr("Keys have changed on both sides since this comparison.")
                                               : tr("Keys have changed in %1 since this comparison.")
-                                                    .arg((inSource ? source() : target()).title());
+                                                    .arg(shortTitle(inSource ? source() : target()));
     m_outdated->setText(inSource || inTarget ? text : QString(), tr("Compare Again"));
 }
 

@@ -4,6 +4,7 @@
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/staging.h"
+#include "core/keys/textfilter.h"
 #include "core/keys/watchedchanges.h"
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
@@ -11,14 +12,17 @@
 #include "ui/review/differenceview.h"
 #include "ui/text/format.h"
 #include "ui/text/pendingtext.h"
+#include "ui/text/revisiontext.h"
 #include "ui/transfer/dropdown.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
 #include "ui/transfer/transfertext.h"
+#include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/pageframe.h"
@@ -59,7 +63,9 @@ void SurveyPage::layOut(DifferenceModel &model, const Parts &parts)
 {
     m_parts = parts;
     m_view = new DifferenceView(objectName(), model, this);
-    m_body = newPane({.notices = parts.notices, .content = m_view, .notes = parts.notes}, this);
+    m_body = newPane(
+        {.header = makeFilterRow(model), .notices = parts.notices, .content = m_view, .notes = parts.notes},
+        this);
     setBody(m_body);
     m_stage = addButton({}, "Stage");
     setButtonRole(*m_stage, ButtonRole::Main);
@@ -79,6 +85,26 @@ void SurveyPage::layOut(DifferenceModel &model, const Parts &parts)
     row->addWidget(parts.options, 0, Qt::AlignRight);
     parts.options->setFlat(true);
     orderTabsByLayout(*m_bar->parentWidget());
+}
+
+/// The row is hidden until the user presses Ctrl+F.
+FrameRow *SurveyPage::makeFilterRow(DifferenceModel &model)
+{
+    auto *const row = new FrameRow(FrameRow::Kind::Head, this);
+    m_filter = new FilterField(row);
+    m_filter->setObjectName(objectName() + QLatin1String("Filter"));
+    m_filter->setPlaceholderText(tr("Filter by key. Hidden keys are not written."));
+    row->parts().addWidget(m_filter);
+    row->hide();
+    connect(m_filter, &QLineEdit::textChanged, &model, [&model](const QString &text) {
+        const TextFilter filter({.text = text, .kind = KeyPattern::Kind::Words});
+        filter.isEmpty() ? model.setNameFilter({})
+                         : model.setNameFilter(std::bind_front(&TextFilter::matches, filter));
+    });
+    for (const auto signal : {&FilterField::listRequested, &FilterField::left})
+        connect(m_filter, signal, m_view, qOverload<>(&QWidget::setFocus));
+    connect(m_filter, &FilterField::left, row, &QWidget::hide);
+    return row;
 }
 
 void SurveyPage::showSides(bool isSwapped)
@@ -102,7 +128,14 @@ void SurveyPage::showSides(bool isSwapped)
 
 QString SurveyPage::shortTitle(const PlaceForm &side) const
 {
-    return fontMetrics().elidedText(side.title(), Qt::ElideMiddle, 28 * fontMetrics().averageCharWidth());
+    const bool isOneStore = m_source->keys() && m_source->keys() == m_destination->keys();
+    const auto nameOf = [&](const PlaceForm &form) {
+        if (isOneStore && m_source->prefix() != m_destination->prefix() && !form.prefix().isEmpty())
+            return listedName(form.prefix());
+        return isOneStore && form.choice().at.isValid() ? revisionText(form.choice().at.value) : form.title();
+    };
+    return elideApart(nameOf(side), {nameOf(*m_source), nameOf(*m_destination)}, fontMetrics(),
+                      28 * fontMetrics().averageCharWidth());
 }
 
 void SurveyPage::showTarget(const PlaceForm &target, qint64 checkedKeys)
@@ -132,13 +165,22 @@ void SurveyPage::closeForms()
         m_parts.start->setFocus(Qt::OtherFocusReason);
 }
 
-/// On other pages, F5 reloads the keys and Ctrl+Enter applies the staged changes.
+/// On other pages, F5 reloads the keys, Ctrl+F searches them, and Ctrl+Enter applies the staged changes.
 bool SurveyPage::eventFilter(QObject * /*watched*/, QEvent *event)
 {
     const bool isPress = event->type() == QEvent::KeyPress;
     if (!isPress && event->type() != QEvent::ShortcutOverride)
         return false;
     const auto &pressed = *static_cast<QKeyEvent *>(event);
+    if (pressed.matches(QKeySequence::Find) && m_view->isVisible() && m_isSurveyed) {
+        event->accept();
+        if (isPress) {
+            m_filter->parentWidget()->show();
+            m_filter->setFocus(Qt::ShortcutFocusReason);
+            m_filter->selectAll();
+        }
+        return true;
+    }
     const bool isEnter = pressed.key() == Qt::Key_Return || pressed.key() == Qt::Key_Enter;
     QPushButton *const button = pressed.key() == Qt::Key_F5                                    ? m_parts.start
                                 : isEnter && pressed.modifiers().testFlag(Qt::ControlModifier) ? m_stage

@@ -16,6 +16,7 @@ namespace etcdscope {
 class DifferenceModel;
 class DifferenceView;
 class DropDown;
+class FilterField;
 class FrameRow;
 class PlaceForm;
 class Session;
@@ -57,7 +58,7 @@ protected:
     void layOut(DifferenceModel &model, const Parts &parts);
     /// Shows the sides on their buttons. With `isSwapped`, the second form is the source.
     void showSides(bool isSwapped);
-    /// A side's name, short enough for a button.
+    /// A side's name, short enough for a button. Within one connection, it is the prefix or the revision.
     [[nodiscard]] QString shortTitle(const PlaceForm &side) const;
     /// Labels the list and the Stage button for this target.
     void showTarget(const PlaceForm &target, qint64 checkedKeys);
@@ -114,6 +115,7 @@ protected:
     QPushButton *m_stage = nullptr;
 
 private:
+    [[nodiscard]] FrameRow *makeFilterRow(DifferenceModel &model);
     void watchSide(size_t side, const PlaceForm &form);
     void nameStageButton();
     void noteWrite();
@@ -123,6 +125,7 @@ private:
     FrameRow &m_head;
     QWidget *m_sides; ///< the two sides, in m_bar or in m_ownRow
     FrameRow *m_ownRow;
+    FilterField *m_filter = nullptr;
     QString m_targetTitle;
     int m_checkedKeys = 0;
     std::unique_ptr<Survey> m_survey;

@@ -123,6 +123,46 @@ private slots:
         QVERIFY(contentsOf(*server, "/b/") == expected);
     }
 
+    void thePreviewKeepsItsChecksAndHasAFilter()
+    {
+        for (const char *command : {"put /b/one old", "put /a/one new", "put /a/two new", "put /a/three new"})
+            ctl(command);
+        openTransfer();
+        QVERIFY(preview("source", "/a/", "/b/"));
+        for (const char *key : {"one", "two"}) { // one gets a check, and two loses it
+            QVERIFY(w->select("copyRows", key));
+            QTest::keyClick(w->part("copyRows"), Qt::Key_Space);
+        }
+        ctl("put /a/four new");
+        QTest::keyClick(w->part("copyRows"), Qt::Key_F5);
+        QVERIFY(w->lists("copyRows", "four") && w->says("copyStage", "Stage 3 Key(s)"));
+
+        QVERIFY(QTest::qWaitForWindowActive(&w->window));
+        w->part("copyRows")->setFocus();
+        QTest::keyClick(w->part("copyRows"), Qt::Key_F, Qt::ControlModifier);
+        QCOMPARE(w->window.focusWidget(), w->part("copyFilter"));
+        QTest::keyClicks(w->part("copyFilter"), QStringLiteral("thr"));
+        QCOMPARE(w->part<QAbstractItemView>("copyRows")->model()->rowCount(), 1);
+        QVERIFY(w->says("copyStage", "Stage 1 Key(s)"));
+        QTest::keyClick(w->part("copyFilter"), Qt::Key_Escape);
+        QTest::keyClick(w->part("copyFilter"), Qt::Key_Escape);
+        QVERIFY(!w->part("copyFilter") && w->part("copyRows")->hasFocus());
+        QVERIFY(copy());
+        QCOMPARE(ctl("get --prefix /b/").simplified(), "/b/four new /b/one new /b/three new");
+    }
+
+    void twoFoldersOfOneConnectionAreNamedByTheirPrefixes()
+    {
+        ctl("put /a/new 1");
+        ctl("put /b/old 1");
+        openTransfer();
+        QVERIFY(preview("source", "/a/", "/b/") && w->says("copyOnlySource", "Only in /a/"));
+        QVERIFY(w->click("transferDifferences") && w->click("differencesStart"));
+        QVERIFY(w->lists("differencesRows", "old", "only in /b/"));
+        QVERIFY(w->says("differencesOnlySource", "Only in /a/") &&
+                w->says("differencesOnlyTarget", "Only in /b/"));
+    }
+
     void aCheckedKeyThatChangesAfterThePreviewIsKept()
     {
         for (const char *command :
@@ -131,7 +171,7 @@ private slots:
         openTransfer();
         QVERIFY(preview("source", "/a/", "/b/") && w->click("copyAll"));
         QVERIFY(w->click("copyOnlySource")); // hidden keys are not written
-        QVERIFY(w->says("copyStage", "Stage 2 Key(s) in source"));
+        QVERIFY(w->says("copyStage", "Stage 2 Key(s) in /b/"));
         ctl("put /b/2 theirs");
         QVERIFY(copy() && w->says("copyMessage", "Skipped 1 key"));
         QCOMPARE(all(), "/a/1 new /a/2 new /a/3 new /b/1 new /b/2 theirs");
