@@ -290,7 +290,7 @@ void AccessWorkspace::updateActions()
     offer(m_disable, {{!accounts.isEnabled, tr("Authentication is already disabled.")}});
     offer(m_actions.password, {{nobody.first || selected().isRole, tr("Select a user first.")}});
     offer(m_actions.assign, {nobody});
-    offer(m_actions.permit, {noRole});
+    offer(m_actions.permit);
     offer(m_actions.exclude,
           {{!realm().isV3(), tr("The v2 API has no ranges, so grant each allowed prefix instead.")}, noRole});
     offer(m_actions.remove,

@@ -46,11 +46,12 @@ protected:
     QComboBox *addAccounts(const Account &chosen);
     /// What the account gains and loses by the changes, and which users that concerns.
     [[nodiscard]] QString differenceFor(const Account &account) const;
+    /// Why no account with this name can be added; empty if it can.
+    [[nodiscard]] QString nameProblem(const Account &account) const;
 
 private:
     void addPassword(const QString &label);
     [[nodiscard]] QString passwordProblem() const;
-    [[nodiscard]] QString nameProblem(const Account &account) const;
     [[nodiscard]] QString otherApiWarning(const QByteArray &user) const;
     void guardRoot(Effect &effect) const;
 

@@ -53,12 +53,17 @@ PermissionSheet::PermissionSheet(Realm &realm, Purpose purpose, const QByteArray
         labelEdit(role, now, now);
     } else if (purpose == Purpose::Add) {
         setWords(tr("Grant a permission in %1").arg(target().text()), tr("Grant"));
+        m_role->setEditable(true);
+        m_role->setInsertPolicy(QComboBox::NoInsert);
+        m_role->setCompleter(nullptr); // it would turn the new name "read" into the existing "readers"
+        m_role->lineEdit()->setPlaceholderText(tr("An existing or a new role"));
+        connect(m_role, &QComboBox::editTextChanged, this, &PermissionSheet::follow);
     } else {
         setWords(tr("Revoke a role's access to keys in %1").arg(target().text()), tr("Revoke Access"), true);
         m_uses->setCurrentIndex(BothRow);
     }
     propose([this, purpose, role](AccountChanges &changes) {
-        const QByteArray chosen = m_role ? m_role->currentData().toByteArray() : role;
+        const QByteArray chosen = m_role ? chosenRole() : role;
         const QString why = chosen.isEmpty()     ? tr("Choose a role.")
                             : chosen == rootName ? tr("The root role always has full access.")
                                                  : problem();
@@ -85,6 +90,13 @@ void PermissionSheet::addRangeFields()
         setShown(m_key, row != EveryKeyRow);
         setShown(m_end, row == SpanRow);
     });
+}
+
+QByteArray PermissionSheet::chosenRole() const
+{
+    const QString text = m_role->currentText();
+    const int row = text == m_role->itemText(m_role->currentIndex()) ? m_role->currentIndex() : -1;
+    return row < 0 ? text.trimmed().toUtf8() : m_role->currentData().toByteArray();
 }
 
 KeyRange PermissionSheet::range() const
@@ -142,8 +154,14 @@ EffectSheet::Effect PermissionSheet::permit(AccountChanges &changes, const QByte
                                : tr("The role already has this access. To take access away, edit the "
                                     "permission in the Permissions table.")};
     changes = {{.kind = AccountChange::Kind::SetPermission, .role = role, .permission = wanted}};
-    return {.text =
-                differenceFor({role, true}) + u'\n' + tr("Matching keys: %1").arg(loadedKeys(wanted.range)),
+    const bool isNew = m_purpose == Purpose::Add && !Account{role, true}.isIn(realm().accounts());
+    if (isNew)
+        changes.insert(changes.begin(), {.kind = AccountChange::Kind::AddRole, .role = role});
+    const QString creation =
+        isNew ? tr("The role %1 will be created.").arg(shortName(role)) + u'\n' : QString();
+    return {.text = creation + differenceFor({role, true}) + u'\n' +
+                    tr("Matching keys: %1").arg(loadedKeys(wanted.range)),
+            .problem = isNew ? nameProblem({role, true}) : QString(),
             .warning = AccessText::pitfall(wanted.range, realm().separator())};
 }
 

@@ -27,6 +27,8 @@ public:
 
 private:
     void addRangeFields();
+    /// The name in the role field. For Add, that role need not exist.
+    [[nodiscard]] QByteArray chosenRole() const;
     [[nodiscard]] KeyRange range() const;
     [[nodiscard]] QString problem() const;
     [[nodiscard]] Effect permit(AccountChanges &changes, const QByteArray &role);

@@ -147,6 +147,21 @@ private slots:
         }
     }
 
+    void aPermissionCreatesItsRole()
+    {
+        open(settingsAt(m_server->port()));
+        for (const char *role : {"readers", "read"}) { // the second name begins the first
+            QVERIFY(w->trigger("access.permit") && w->type("accountRole", role) &&
+                    w->type("permissionKey", "/app/"));
+            QVERIFY(w->says("accountEffect", "will be created") && w->confirm("account"));
+            QVERIFY(permissionsOf(role).contains("KV Read: [/app/, /app0)"));
+        }
+        QVERIFY(w->trigger("access.permit") && w->type("accountRole", "read") &&
+                w->type("permissionKey", "/b/"));
+        QVERIFY(!w->says("accountEffect", "will be created") && w->confirm("account"));
+        QVERIFY(permissionsOf("read").contains("[/app/, /app0) (prefix /app/) [/b/, /b0)"));
+    }
+
     void anotherSpellingOfAllKeysTakesNothingAway()
     {
         QVERIFY(works("role add editor"));
