@@ -79,6 +79,8 @@ LockObserver::LockObserver(KeySpace &keys, LeaseLocks &claims, const LeaseBoard 
         });
     }
     connect(&keys.feed(), &LiveFeed::stateChanged, this, [this] {
+        m_liveSince = m_feed.state() == LiveFeed::State::Live ? steadyNow() : 0;
+        m_liveFrom = m_feed.position();
         if (!m_isStarted)
             return;
         if (!m_since.isValid())
@@ -322,13 +324,31 @@ void LockObserver::dateHolders(const LockBoard &board, qint64 since)
             continue;
         for (size_t i = seen.size(); i < m_feed.seen().all().size(); ++i)
             seen.emplace(m_feed.seen().all()[i].key, &m_feed.seen().all()[i]);
+        LockTurn &turn = lock.queue[0];
         if (const qint64 time = timeOfTaking(lock, seen); time > 0) {
-            LockTurn &turn = lock.queue[0];
             turn.joinedAt = turn.heldSince =
                 steadyNow() - std::max<qint64>(QDateTime::currentMSecsSinceEpoch() - time, 0);
             turn.wasThereBefore = false;
+        } else if (const std::optional<qint64> moment = seenHoldingSince(lock)) {
+            turn.joinedAt = turn.heldSince = *moment;
         }
     }
+}
+
+/// For a holder that was not seen to take the lock: since when the feed would have seen that.
+std::optional<qint64> LockObserver::seenHoldingSince(const ObservedLock &lock) const
+{
+    const Contender &holder = lock.queue[0].contender;
+    if (m_liveSince == 0 || holder.createRevision > m_liveFrom.value || !m_feed.ranges().contains(holder.key))
+        return std::nullopt;
+    if (lock.recipe() != LockRecipe::Etcd) // a key that was rewritten may have changed hands
+        return holder.modRevision <= m_liveFrom.value ? std::optional(m_liveSince) : std::nullopt;
+    // The holder before it may have left among the changes that the feed no longer remembers.
+    const auto &seen = m_feed.seen().all();
+    if (seen.empty() || m_feed.changesSeen() <= qint64(seen.size()))
+        return m_liveSince;
+    const qint64 age = std::max<qint64>(QDateTime::currentMSecsSinceEpoch() - seen.front().time, 0);
+    return std::max(m_liveSince, steadyNow() - age);
 }
 
 void LockObserver::update(ObservedLock &lock, const std::vector<Contender> &contenders, const Source &source)

@@ -79,6 +79,7 @@ private:
     Source &add(Locks &locks);
     void merge(Source &source);
     void dateHolders(const LockBoard &board, qint64 since);
+    [[nodiscard]] std::optional<qint64> seenHoldingSince(const ObservedLock &lock) const;
     void update(ObservedLock &lock, const std::vector<Contender> &contenders, const Source &source);
     void claimChanged(LockBoard &board, LockClaim &claim);
     ObservedLock &lockAt(LockBoard &board, const QByteArray &name);
@@ -99,7 +100,9 @@ private:
     KeyIndex m_furtherIndex; // keys below m_prefixes that the session has not loaded
     std::unique_ptr<LeaseFinder> m_furtherLeases;
     std::unique_ptr<LiveFeed> m_furtherFeed;
-    Position m_since; // of the keys at start()
+    Position m_since;       // of the keys at start()
+    qint64 m_liveSince = 0; // steadyNow() when the feed became live; 0 = it is not
+    Position m_liveFrom;    // its position then
     bool m_isStarted = false;
 };
 

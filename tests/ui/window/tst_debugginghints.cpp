@@ -90,6 +90,24 @@ private slots:
         ETCDSCOPE_SOON(w->lists("tableRows", "a", date.toUtf8()));
     }
 
+    void anOlderLockCountsFromConnecting()
+    {
+        const QByteArray lease = grant(600);
+        ctl("put /lock/" + QByteArray::number(lease.toLongLong(nullptr, 16), 16) + "  --lease=" + lease);
+        const qint64 before = steadyNow();
+        open();
+        ETCDSCOPE_SOON(keys().feed().state() == LiveFeed::State::Live);
+        const qint64 connected = steadyNow();
+        ctl("put /other 1");
+        ETCDSCOPE_SOON(keys().index().find("/other") && steadyNow() > connected + 50);
+        LockObserver &observer = *w->view->session().firstLink()->lockObserver();
+        observer.start();
+        ETCDSCOPE_SOON(!observer.locks().empty());
+        const LockTurn &holder = observer.locks().begin()->second.queue.at(0);
+        QVERIFY(holder.wasThereBefore);
+        QVERIFY(holder.heldSince >= before && holder.heldSince <= connected);
+    }
+
     void aLockIsDatedAlthoughLocksWasClosed()
     {
         open();
