@@ -74,6 +74,7 @@ UsageNode &UsageRowActions::row() const
 
 void UsageRowActions::refresh()
 {
+    setVisible(m_selection.currentIndex().isValid());
     m_open->setText(row().isKey() ? tr("Open Key") : tr("Show Keys"));
     const std::pair unselected{!m_selection.currentIndex().isValid(), tr("No row is selected.")};
     const std::pair unnamed{

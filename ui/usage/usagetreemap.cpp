@@ -221,9 +221,7 @@ bool UsageTreemap::event(QEvent *event)
 
 void UsageTreemap::mousePressEvent(QMouseEvent *event)
 {
-    if (event->button() == Qt::BackButton)
-        goBack();
-    else if (const Tile *const tile = tileAt(event->position().toPoint()))
+    if (const Tile *const tile = tileAt(event->position().toPoint()))
         emit tileChosen(*tile->node);
 }
 

@@ -11,11 +11,13 @@
 #include "ui/usage/measuresheet.h"
 #include "ui/usage/usagebreakdown.h"
 #include "ui/usage/usagepage.h"
+#include "ui/usage/usagetreemap.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheetstack.h"
+#include "ui/workspace/tablocation.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
@@ -105,6 +107,8 @@ void UsageWorkspace::buildPage()
         return;
     auto *const page = new UsagePage(m_session, *m_usage, *m_target, m_actions, m_registry, m_sheets);
     m_breakdown = &page->breakdown();
+    connect(page->findChild<UsageTreemap *>(), &UsageTreemap::folderChanged, this,
+            &UsageWorkspace::locationChanged);
     m_sheets->setPage(page);
     m_breakdown->reveal({}, false);
     if (!m_state.isEmpty())
@@ -150,6 +154,12 @@ void UsageWorkspace::selectRow(const QByteArray &name, bool isFolder)
     m_sheets->closeSheet();
     focusFirst();
     m_breakdown->reveal(name, isFolder);
+}
+
+void UsageWorkspace::fillLocation(Location &location) const
+{
+    if (auto *const map = findChild<UsageTreemap *>(); map && map->canGoBack() && map->isVisibleTo(this))
+        location.uncover = [map] { map->goBack(); };
 }
 
 QJsonObject UsageWorkspace::saveState() const
@@ -263,7 +273,11 @@ WorkspaceSpec usageWorkspace()
             .title = UsageWorkspace::tr("Usage"),
             .icon = glyphIcon(Glyph::Usage),
             .make = [](const TabContext &tab, QWidget *parent) -> Workspace * {
-                return new UsageWorkspace(tab.session, tab.observers, tab.actions, parent);
+                auto *const page = new UsageWorkspace(tab.session, tab.observers, tab.actions, parent);
+                QObject::connect(
+                    page, &UsageWorkspace::locationChanged, &tab.location,
+                    [&location = tab.location] { location.recordMove(TabLocation::Arrival::Redirect); });
+                return page;
             },
             .whyNot =
                 [](Session &session) {

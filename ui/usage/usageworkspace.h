@@ -33,8 +33,13 @@ public:
     void focusFirst() override;
     /// Selects the key or folder that `destination` names, or the largest consumer if it names none.
     void showItem(const Destination &destination) override;
+    void fillLocation(Location &location) const override;
     [[nodiscard]] QJsonObject saveState() const override;
     void restoreState(const QJsonObject &state) override;
+
+signals:
+    /// The treemap may show another folder.
+    void locationChanged();
 
 protected:
     void showEvent(QShowEvent *event) override;

@@ -254,6 +254,11 @@ private slots:
         QCOMPARE(map.folder().row->name, "/app/"_ba);
         QTest::keyClick(&map, Qt::Key_Return);
         QCOMPARE(map.folder().row->name, "/app/users/"_ba);
+        QVERIFY(w->trigger("go.back"));
+        QCOMPARE(map.folder().row->name, "/app/"_ba);
+        QCOMPARE(w->view->currentWorkspace(), "usage");
+        QTest::keyClick(&map, Qt::Key_Return);
+        QCOMPARE(map.folder().row->name, "/app/users/"_ba);
         table()->showRow(node("/app/state/cold"));
         QCOMPARE(map.folder().row->name, "/app/"_ba);
     }
