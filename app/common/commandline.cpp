@@ -67,6 +67,7 @@ public:
                                u"transport"_s, u"load"_s, u"api"_s, u"base-path"_s, u"version-prefix"_s,
                                u"quorum"_s});
         } else {
+            refuseLoginOptions();
             refuse(m_parser.errorText());
         }
         if (m_refusal.isEmpty())
@@ -143,6 +144,20 @@ private:
     {
         if (m_refusal.isEmpty())
             m_refusal = why;
+    }
+
+    /// The subcommands take these options of etcdctl, so people also try them on the window.
+    void refuseLoginOptions()
+    {
+        static const QStringList options =
+            u"cacert cert user password ca-file cert-file key-file"_s.split(u' ');
+        for (const QString &name : m_parser.unknownOptionNames()) {
+            if (options.contains(name))
+                refuse(
+                    tr("The window does not take --%1. Start it without options, and paste your etcdctl "
+                       "line into the Connect field. Once the connection is saved, --profile NAME opens it.")
+                        .arg(name));
+        }
     }
 
     void refuseValue(const QString &option, const QString &expected)

@@ -87,7 +87,8 @@ void ProfileTree::select(const QModelIndex &index)
 {
     for (QModelIndex above = index.parent(); above.isValid(); above = above.parent())
         expand(above);
-    setCurrentIndex(index);
+    // setCurrentIndex() would extend the selection while the Ctrl of a shortcut is held down.
+    selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     scrollTo(index);
 }
 

@@ -36,11 +36,14 @@ public:
 
     [[nodiscard]] QSize sizeHint() const override
     {
-        const QSize hint = widget()->sizeHint();
-        return {hint.width(),
-                widget()->hasHeightForWidth() ? widget()->heightForWidth(width()) : hint.height()};
+        const int needed = contentHeight();
+        const bool isHeld = held > 0 && std::abs(needed - held) < 7 * fontMetrics().height();
+        return {widget()->sizeHint().width(), isHeld ? held : needed + spare};
     }
     [[nodiscard]] QSize minimumSizeHint() const override { return {0, fieldHeight(fontMetrics())}; }
+
+    int spare = 0; ///< pixels below the content
+    int held = 0;  ///< the height to keep; 0 = none
 
 protected:
     bool event(QEvent *event) override
@@ -51,13 +54,19 @@ protected:
                 updateGeometry();
             // Force the scroll bar off if the content fits without it. Otherwise the bar would make the
             // content narrower and taller, and so keep itself necessary.
-            const bool fits = m_asked <= height() && widget()->minimumSizeHint().height() <= height();
+            const bool fits = contentHeight() <= height() && widget()->minimumSizeHint().height() <= height();
             setVerticalScrollBarPolicy(fits ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
         }
         return QScrollArea::event(event);
     }
 
 private:
+    [[nodiscard]] int contentHeight() const
+    {
+        return widget()->hasHeightForWidth() ? widget()->heightForWidth(width())
+                                             : widget()->sizeHint().height();
+    }
+
     /// Removes the top margin if the first visible part came from addWide(). Only those parts are widgets.
     void fitTopMargin()
     {
@@ -144,6 +153,20 @@ void Card::center()
     m_row->insertStretch(0, 0);
     m_column->insertSpacerItem(
         0, new QSpacerItem(0, 6 * fontMetrics().height(), QSizePolicy::Minimum, QSizePolicy::Maximum));
+}
+
+void Card::reserveLines(int lines)
+{
+    auto *const area = static_cast<FittingArea *>(m_box->findChild<QScrollArea *>());
+    area->spare = lines * fontMetrics().height();
+    area->held = 0;
+    area->updateGeometry();
+}
+
+void Card::holdHeight()
+{
+    auto *const area = static_cast<FittingArea *>(m_box->findChild<QScrollArea *>());
+    area->held = area->sizeHint().height();
 }
 
 QHBoxLayout &Card::buttons() const

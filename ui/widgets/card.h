@@ -29,6 +29,10 @@ public:
     void setColumns(int columns);
     /// Centers a card without a wide part horizontally, near the top. The card then grows only downwards.
     void center();
+    /// Makes the card follow its parts again after holdHeight(), with room for this many further lines.
+    void reserveLines(int lines);
+    /// Keeps the buttons in place from now on, while notes come and go. Only a large change moves them.
+    void holdHeight();
     /// The button row, which starts with a stretch. Add the main button last.
     [[nodiscard]] QHBoxLayout &buttons() const;
 

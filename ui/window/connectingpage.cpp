@@ -34,6 +34,7 @@ ConnectingPage::ConnectingPage(Session &session, QWidget *parent)
     : QWidget(parent)
     , m_session(session)
     , m_attempt(new ConnectAttempt(session, this))
+    , m_card(new Card(this))
     , m_title(makeSentences(QStringLiteral("connect.title"), this))
     , m_stages(new StageList(this))
     , m_trouble(new QWidget(this))
@@ -70,17 +71,17 @@ ConnectingPage::ConnectingPage(Session &session, QWidget *parent)
     trouble->addWidget(m_problem);
     trouble->addLayout(makeLinks());
     trouble->addWidget(m_details);
+    trouble->addStretch(1);
 
-    auto *const card = new Card(this);
-    card->add(m_title);
-    card->add(m_stages);
-    card->add(m_trouble);
-    card->buttons().insertWidget(0, m_save);
-    card->buttons().insertWidget(0, m_savedNote);
+    m_card->add(m_title);
+    m_card->add(m_stages);
+    m_card->add(m_trouble);
+    m_card->buttons().insertWidget(0, m_save);
+    m_card->buttons().insertWidget(0, m_savedNote);
     for (QPushButton *button : {m_stop, m_settings, m_connect})
-        card->buttons().addWidget(button);
-    card->center();
-    framePage(*this, {.content = card});
+        m_card->buttons().addWidget(button);
+    m_card->center();
+    framePage(*this, {.content = m_card});
 
     connect(m_attempt, &ConnectAttempt::changed, this, &ConnectingPage::showState);
     connect(m_attempt, &ConnectAttempt::failed, this, &ConnectingPage::showFailure);
@@ -127,6 +128,7 @@ QLayout *ConnectingPage::makeLinks()
         add("session.recoverQuorum", tr("Recover from Lost Quorum…"), &ConnectingPage::recoveryRequested);
     add("connect.details", tr("Details"), [this](bool isShown) {
         m_details->setVisible(isShown);
+        m_card->reserveLines(0);
     })->setCheckable(true);
     add("connect.log", tr("Requests"), &ConnectingPage::logRequested);
     row->addStretch(1);
@@ -139,6 +141,7 @@ void ConnectingPage::makeForm()
     m_formPlace->addWidget(m_form);
     connect(m_form, &ConnectForm::edited, this, [this] {
         m_isEdited = true;
+        m_card->holdHeight(); // the user's next click is on Connect
         m_attempt->setTestsAutomatically(false);
         m_problem->hide();
         showState();
@@ -219,6 +222,8 @@ void ConnectingPage::showFailure(bool isAsked)
     const bool movesFocus = hadFocus && (isAsked || (!m_isEdited && parts != m_form->shownParts()));
     m_form->certificates().setServerChain(result.chain);
     m_form->showParts(parts);
+    if (isAsked || !m_isEdited) // each file gets a note
+        m_card->reserveLines(parts.contains(ConnectForm::Part::Certificates) ? 4 : 0);
     if (m_connections && parts.contains(ConnectForm::Part::Login)) {
         const auto [login, note] = m_connections->offeredLogin(m_attempt->triedSettings());
         m_form->prefillLogin(login, note);

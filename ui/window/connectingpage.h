@@ -12,6 +12,7 @@ class QVBoxLayout;
 
 namespace etcdscope {
 
+class Card;
 class ConnectAttempt;
 class Connections;
 class StageList;
@@ -66,6 +67,7 @@ private:
     ConnectAttempt *m_attempt;
     Connections *m_connections = nullptr;
     ConnectAdvice m_advice;
+    Card *m_card;
     QLabel *m_title;
     StageList *m_stages;
     QWidget *m_trouble; // everything below the stages

@@ -282,11 +282,15 @@ void TestConnectionsPage::cloneIsSelectedBesideTheOriginal()
     show();
     tree()->select(id);
     tree()->setFocus();
-    QTest::keyClick(tree(), Qt::Key_D, Qt::ControlModifier);
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    // Only an event that goes through the window tells the application that Ctrl is down.
+    QTest::keyClick(m_window->windowHandle(), Qt::Key_D, Qt::ControlModifier);
     QCOMPARE(m_data->store.profiles().size(), 3);
     QCOMPARE(tree()->currentIndex().row(), 1);
     QVERIFY(tree()->currentIndex().data().toString().contains(QStringLiteral("first")));
-    QVERIFY(tree()->selectedProfiles() != QList<QUuid>{id});
+    QCOMPARE(tree()->selectedProfiles().size(), 1);
+    QTest::keyClick(tree(), Qt::Key_Delete);
+    QVERIFY(askedQuestion(*m_window, "connections.question")->title().contains(u"first (copy)"));
 }
 
 void TestConnectionsPage::droppedConnectionsMoveIntoTheFolder()

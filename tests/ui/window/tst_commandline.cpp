@@ -163,6 +163,8 @@ void TestCommandLine::badUsageNamesTheArgument_data()
         QTest::newRow(words) << QString::fromLatin1(words) << QString::fromLatin1(named);
     };
     row("--nonsense", "nonsense");
+    row("--endpoints a --cacert ca.pem --cert c.pem --key c.key", "paste your etcdctl line");
+    row("--endpoints a --user=root:secret", "does not take --user.");
     row("something", "something");
     row(". --endpoint a", "--endpoint");
     row(". ..", "one file");

@@ -4,6 +4,7 @@
 #include "tests/support/dragposition.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/hostname.h"
+#include "tests/support/idle.h"
 #include "tests/support/nginxfront.h"
 #include "tests/support/opensslfolder.h"
 #include "tests/support/testproxy.h"
@@ -49,6 +50,7 @@ private slots:
     void aMistakeIsMendedOnThePage();
     void nothingIsTriedWhileThePageWaitsForTlsSettings();
     void certificatesAndAPasswordTakeSevenSteps();
+    void connectStaysInPlaceWhileFilesAreTyped();
     void aLoginIsAskedForOnce();
     void nothingIsSavedUnlessItIsWantedAndWorks();
     void aSavedConnectionTakesTheChange();
@@ -308,6 +310,20 @@ void TestConnectingPage::certificatesAndAPasswordTakeSevenSteps()
     QCOMPARE(saved().first().user, u"root"_s);
     QFile file(m_folder->filePath(u"profiles.json"_s));
     QVERIFY(file.open(QIODevice::ReadOnly) && !file.readAll().contains("right"));
+}
+
+void TestConnectingPage::connectStaysInPlaceWhileFilesAreTyped()
+{
+    play(u"open https://$mutual; sees asks for a client certificate"_s);
+    const auto place = [this] {
+        waitUntilIdle();
+        return shown(u"connect.connect"_s)->mapToGlobal(QPoint());
+    };
+    const QPoint before = place();
+    play(u"fill authority @ca.pem; fill certificate @client.pem; fill key @client.key"_s);
+    QTRY_VERIFY(shown(u"connect.authority.note"_s) && shown(u"connect.certificate.note"_s));
+    QCOMPARE(place(), before);
+    play(u"sees asks for a client certificate; click connect.connect; keys"_s);
 }
 
 void TestConnectingPage::aLoginIsAskedForOnce()
