@@ -11,11 +11,13 @@
 #include "core/profiles/profilejson.h"
 #include "core/session/profilesettings.h"
 #include "core/session/session.h"
+#include "ui/connections/connectattempt.h"
 #include "ui/connections/connections.h"
 #include "ui/connections/connectionspage.h"
 #include "ui/text/connections/profiletext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/timetext.h"
+#include "ui/window/connectingpage.h"
 #include "ui/window/sessionview.h"
 
 #include <QDateTime>
@@ -81,6 +83,7 @@ void StartList::attachPage(ConnectionsPage &page)
     m_page = &page;
     m_look.stop();
     page.installEventFilter(this);
+    page.setTabShower([this](const QString &id) { return showTab(id); });
     page.setClosedFolders(m_settings.value(closedFoldersSetting).toStringList());
     connect(&page, &ConnectionsPage::closedFoldersChanged, this,
             [this, &page] { m_settings.setValue(closedFoldersSetting, page.closedFolders()); });
@@ -113,6 +116,16 @@ void StartList::addTab(SessionView &view)
     m_checks.addTab(view);
     if (const auto wanted = std::exchange(m_wanted, {}); wanted.first == shelfName(view.session().settings()))
         view.showWorkspace(wanted.second);
+}
+
+bool StartList::showTab(const QString &id, const std::optional<QString> &basePath)
+{
+    SessionView *const view = m_checks.tabOf(id);
+    if (!view || !view->session().firstLink() || view->connecting().attempt().isLockedOut() ||
+        (basePath && *basePath != view->session().settings().basePath))
+        return false;
+    emit showTabRequested(view);
+    return true;
 }
 
 void StartList::rememberAddress(Session &session)
@@ -281,6 +294,8 @@ RowStatus StartList::statusOf(const QString &id, const QString &place) const
 
 void StartList::openRecent(const QString &id)
 {
+    if (showTab(id))
+        return;
     for (const Address &address : addresses()) {
         if (address.id == id)
             return emit openAddressRequested(address.way);

@@ -15,6 +15,7 @@
 #include <QString>
 #include <QTimer>
 
+#include <optional>
 #include <utility>
 
 class QSettings;
@@ -44,6 +45,10 @@ public:
     void attachPage(ConnectionsPage &page);
     /// Call this for each tab of a connection or an address.
     void addTab(SessionView &view);
+    /// Brings the tab with this shelfName() to the front. Returns false if it has none that is connected,
+    /// since opening such a connection again is a new attempt. With a `basePath`, the tab must also have
+    /// that.
+    bool showTab(const QString &id, const std::optional<QString> &basePath = {});
     /// Adds the address to the recent ones once the session connects, so a mistyped one is never listed.
     void rememberAddress(Session &session);
     /// Removes the address from the recent ones. Its row stays while it has unsaved work.

@@ -129,7 +129,11 @@ void Application::buildOpeners(UserDefinitions &definitions)
                              this);
     connect(m_opener, &TabOpener::tabOpened, this, &Application::connectTab);
     connect(m_tabs.get(), &TabConnections::replacementReady, m_opener, &TabOpener::replaceSession);
-    connect(m_window.get(), &MainWindow::openRequested, m_opener, &TabOpener::openEndpoints);
+    connect(m_window.get(), &MainWindow::openRequested, m_opener,
+            [this](const EndpointSet &endpoints, const QList<QUrl> &older) {
+                if (!m_startList->showTab(shelfName({.name = {}, .endpoints = endpoints}), QString()))
+                    m_opener->openEndpoints(endpoints, older);
+            });
     m_playground = std::make_unique<PlaygroundOpener>(*m_window, *m_opener, *m_task);
     m_links = std::make_unique<LinkOpener>(*m_window, *m_profiles, *m_opener);
 }

@@ -152,8 +152,12 @@ void ChangesView::addActions(ActionRegistry &registry)
 
 void ChangesView::buildLayout()
 {
-    for (QAction *const action : {m_actions.undoLast, m_actions.discard, m_actions.transaction})
-        m_stage->addHeadButton(newHeadButton(action, this));
+    for (QAction *const action : {m_actions.undoLast, m_actions.discard, m_actions.transaction}) {
+        QToolButton *const button = newHeadButton(action, this);
+        m_stage->addHeadButton(button);
+        if (action != m_actions.transaction) // the others come with the first staged change
+            connect(action, &QAction::enabledChanged, button, &QWidget::setVisible);
+    }
     if (m_keys.store().features().history) {
         auto *const since = new QAction(glyphIcon(Glyph::History), tr("History of All Keys"), this);
         since->setObjectName(QStringLiteral("changesSince"));

@@ -2,6 +2,8 @@
 #include "ui/cluster/clusteractions.h"
 
 #include <QAction>
+#include <QCoreApplication>
+#include <QMenu>
 
 namespace etcdscope {
 
@@ -35,9 +37,11 @@ QList<QAction *> ClusterActions::memberRowMenu() const
     return joinWithSeparators({{showMember}, memberPageMenu()});
 }
 
-QList<QAction *> ClusterActions::clusterMenu() const
+QList<QAction *> ClusterActions::clusterMenu(QWidget *parent) const
 {
-    return joinWithSeparators({{showMember, add, moveLeader, promote, update, replace, remove},
+    auto *const member = new QMenu(QCoreApplication::translate("ClusterActions", "Selected Member"), parent);
+    member->addActions({showMember, moveLeader, promote, update, replace, remove});
+    return joinWithSeparators({{add, member->menuAction()},
                                {alarms, compareHashes, findDifferingKeys, space, saveReport},
                                {pause, metrics, exportCsv, exportPng},
                                {recoverQuorum, readLocally, downgrade, showWork}});

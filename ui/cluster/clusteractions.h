@@ -4,6 +4,7 @@
 #include <QList>
 
 class QAction;
+class QWidget;
 
 namespace etcdscope {
 
@@ -54,7 +55,7 @@ struct ClusterActions
     [[nodiscard]] QList<QAction *> memberPageMenu() const;
     [[nodiscard]] QList<QAction *> memberRowMenu() const;
     /// The groups are members, checks, charts and recovery.
-    [[nodiscard]] QList<QAction *> clusterMenu() const;
+    [[nodiscard]] QList<QAction *> clusterMenu(QWidget *parent) const; ///< `parent` owns its submenu
 };
 
 } // namespace etcdscope

@@ -31,7 +31,7 @@ ClusterViews::ClusterViews(const ClusterActions &actions)
     for (QAction *action : {actions.snapshot, actions.compact, actions.defragment})
         head->parts().addWidget(m_tools.emplace_back(newHeadButton(action, head)));
     head->parts().addWidget(
-        newMoreButton(QStringLiteral("clusterMore"), tr("Cluster actions"), actions.clusterMenu(), head));
+        newMoreButton(QStringLiteral("clusterMore"), tr("Cluster actions"), actions.clusterMenu(head), head));
     framePage(*this, {.header = head, .facts = m_verdict, .content = m_stack});
 
     // The arrow keys check a button without clicking it.

@@ -44,8 +44,10 @@ ConnectionsPage::ConnectionsPage(OpenTabs &openTabs, Connections &connections, A
     buildActions(actions);
     buildLayout(actions);
 
-    connect(m_tree, &ProfileTree::opened, this,
-            [this](const QUuid &id) { m_connections.open(id, window()); });
+    connect(m_tree, &ProfileTree::opened, this, [this](const QUuid &id) {
+        if (!m_showTab || !m_showTab(id.toString(QUuid::WithoutBraces)))
+            m_connections.open(id, window());
+    });
     connect(m_tree, &ProfileTree::selectionMoved, this, &ConnectionsPage::selectionMoved);
     connect(m_tree, &ProfileTree::recentOpened, this, &ConnectionsPage::recentOpened);
     connect(m_tree, &ProfileTree::workOpened, this, &ConnectionsPage::workOpened);
@@ -330,9 +332,11 @@ void ConnectionsPage::confirmRemoval()
     const QList<QUuid> profiles = m_tree->selectedProfiles();
     const QList<QStringList> folders = m_tree->selectedFolders();
     QString question;
+    QStringList names;
+    for (const QModelIndex &row : m_tree->selectionModel()->selectedRows())
+        names += row.data().toString();
     if (folders.isEmpty() && profiles.size() == 1) {
-        const auto profile = m_connections.store().profile(profiles.first());
-        question = tr("Delete the connection %1?").arg(profile ? profileTitle(*profile) : QString());
+        question = tr("Delete the connection %1?").arg(m_model->indexOf(profiles.first()).data().toString());
     } else if (folders.isEmpty()) {
         question = tr("Delete %n connection(s)?", nullptr, int(profiles.size()));
     } else if (folders.size() == 1 && profiles.isEmpty()) {
@@ -340,10 +344,14 @@ void ConnectionsPage::confirmRemoval()
     } else {
         question = tr("Delete all selected items?");
     }
+    constexpr qsizetype maxNames = 10;
+    if (names.size() > maxNames)
+        names = names.first(maxNames - 1) << QStringLiteral("…");
     ask(*this,
         {.name = "connections.question",
          .title = question,
          .text =
+             (names.size() > 1 ? QString(names.join(u'\n') + QLatin1String("\n\n")) : QString()) +
              tr("The clusters are not changed. You can undo this until you delete something else or quit."),
          .answers = {{tr("&Delete"), "connections.delete", [this] { remove(); }}}});
 }

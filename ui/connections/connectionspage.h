@@ -9,6 +9,7 @@
 #include <QUuid>
 #include <QWidget>
 
+#include <functional>
 #include <optional>
 
 class QAction;
@@ -60,6 +61,8 @@ public:
     void setClosedFolders(const QStringList &folders);
     /// The separator of keys that the form of a new connection begins with.
     void setDefaultSeparator(char separator) { m_defaultSeparator = separator; }
+    /// `showTab` is asked before a saved connection is opened. It returns true if that has a tab already.
+    void setTabShower(std::function<bool(const QString &id)> showTab) { m_showTab = std::move(showTab); }
 
 signals:
     void closedFoldersChanged();
@@ -124,6 +127,7 @@ private:
     QAction *m_newFolder = nullptr;
     QAction *m_import = nullptr;
     QAction *m_export = nullptr;
+    std::function<bool(const QString &)> m_showTab;
     char m_defaultSeparator = '/';
 };
 

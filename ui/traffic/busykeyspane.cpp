@@ -50,6 +50,7 @@ public:
         const auto paintPart = [&](const QRect &place, const ListCell &content) {
             QStyleOptionViewItem part = option;
             part.rect = QStyle::visualRect(option.direction, option.rect, place);
+            part.index = content.isFixed ? index : QModelIndex();
             paintListCell(*painter, part, content);
         };
         paintPart(option.rect.adjusted(0, 0, width - option.rect.width(), 0),
@@ -99,7 +100,9 @@ FrameRow *BusyKeysPane::newFooter()
         action->setObjectName(QLatin1String(name));
         connect(action, &QAction::triggered, this,
                 [this, targetOf] { Workspace::lead(this, targetOf(m_rows.value(m_list->current()))); });
-        footer->parts().addWidget(newActionButton(action, m_list));
+        QPushButton *const button = newActionButton(action, m_list);
+        footer->parts().addWidget(button);
+        connect(action, &QAction::enabledChanged, button, &QWidget::setVisible);
         m_list->addAction(action);
         return action;
     };

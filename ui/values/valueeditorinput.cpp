@@ -90,8 +90,7 @@ bool ValueEditor::handleKey(QKeyEvent &event)
     }
     const bool next = event.matches(QKeySequence::FindNext);
     const bool previous = event.matches(QKeySequence::FindPrevious);
-    const QKeyCombination keys = event.keyCombination();
-    const bool replaces = m_editable && (keys == (Qt::CTRL | Qt::Key_R) || keys == (Qt::CTRL | Qt::Key_H));
+    const bool replaces = m_editable && event.keyCombination() == (Qt::CTRL | Qt::Key_R);
     if (!next && !previous && !replaces && !event.matches(QKeySequence::Find))
         return false;
     event.accept();

@@ -207,6 +207,7 @@ void WatchWorkspace::buildLayout()
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
     buttons->parts().addWidget(newActionButton(m_actions.pause, m_list));
     buttons->parts().addWidget(newActionButton(m_actions.remove, m_list));
+    connect(m_actions.remove, &QAction::enabledChanged, buttons, &QWidget::setVisible);
     buttons->setMinimumWidth(buttons->sizeHint().width()); // two buttons are not worth a second line
 
     for (QAction *const action : {m_actions.clear, m_actions.record})

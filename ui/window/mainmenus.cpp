@@ -22,6 +22,7 @@
 #include <QPlainTextEdit>
 #include <QSettings>
 #include <QShortcut>
+#include <QTabBar>
 #include <QToolButton>
 
 #include <algorithm>
@@ -108,6 +109,45 @@ QAction *actionAtFocus(const QWidget *focus, const QKeySequence &keys)
     }
     return nullptr;
 }
+
+/// Makes Ctrl+PageDown and Ctrl+PageUp turn to another connection, unless the focus is on a page that has
+/// several tabs of its own. A second shortcut for these keys would be ambiguous there.
+class TabPageKeys final : public QObject
+{
+public:
+    TabPageKeys(MainWindow &window, QAction &next, QAction &previous)
+        : QObject(&window)
+        , m_window(window)
+        , m_next(next)
+        , m_previous(previous)
+    {
+        qApp->installEventFilter(this);
+    }
+
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        if (event->type() != QEvent::KeyPress && event->type() != QEvent::ShortcutOverride)
+            return false;
+        const auto &key = *static_cast<QKeyEvent *>(event);
+        if ((key.key() != Qt::Key_PageDown && key.key() != Qt::Key_PageUp) ||
+            (key.modifiers() & ~Qt::KeypadModifier) != Qt::ControlModifier ||
+            watched != m_window.focusWidget() || m_window.tabs().size() < 2)
+            return false;
+        const QAction *const ofPage = actionAtFocus(m_window.focusWidget(), Qt::CTRL | Qt::Key_PageDown);
+        if (const auto *const bar = ofPage ? ofPage->parent()->findChild<QTabBar *>() : nullptr;
+            bar && bar->count() > 1)
+            return false;
+        event->accept();
+        if (event->type() == QEvent::KeyPress)
+            (key.key() == Qt::Key_PageDown ? m_next : m_previous).trigger();
+        return true;
+    }
+
+private:
+    MainWindow &m_window;
+    QAction &m_next;
+    QAction &m_previous;
+};
 
 } // namespace
 
@@ -344,6 +384,7 @@ void MainWindow::addViewActions()
     QAction *previous = add("view.previousTab", tr("&Previous Tab"), systemkeys::previousTab);
     connect(next, &QAction::triggered, this, [this] { stepTab(1); });
     connect(previous, &QAction::triggered, this, [this] { stepTab(-1); });
+    new TabPageKeys(*this, *next, *previous);
 
     m_themes = new QActionGroup(this);
     const std::array<std::tuple<const char *, QString, ThemeChoice>, 4> choices{{

@@ -372,6 +372,8 @@ void SessionView::buildEntries(std::vector<WorkspaceSpec> workspaces, ActionRegi
             setCurrent(index);
             focusFirst();
         });
+        if (spec.id == "cluster")
+            connect(m_statusLine, &StatusLine::stateClicked, action, &QAction::trigger);
         m_rail->addEntry(spec.id, spec.title, spec.icon,
                          action->shortcut().toString(QKeySequence::NativeText));
         m_entries.push_back({.spec = std::move(spec), .workspace = nullptr, .action = action});

@@ -14,6 +14,7 @@
 #include <QAction>
 #include <QBoxLayout>
 #include <QLabel>
+#include <QMouseEvent>
 #include <QPushButton>
 
 #include <algorithm>
@@ -74,6 +75,7 @@ StatusLine::StatusLine(QWidget *parent)
     m_alert->setObjectName(QStringLiteral("status.alert"));
     connect(m_alert, &AlertButton::clicked, this, &StatusLine::alertClicked);
     m_state->setObjectName(QStringLiteral("status.state"));
+    m_state->setCursor(Qt::PointingHandCursor);
     m_note->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_note->setObjectName(QStringLiteral("status.note"));
 
@@ -130,6 +132,12 @@ void StatusLine::makeRoom()
     if (note > 0 && m_state->state() == StatusDot::State::Live && lacksRoom(std::min(note, width() / 2)))
         m_state->setShortText(tr("live"));
     layout()->activate(); // showing all labels above has squeezed the others
+}
+
+void StatusLine::mousePressEvent(QMouseEvent *event)
+{
+    if (event->button() == Qt::LeftButton && childAt(event->pos()) == m_state)
+        emit stateClicked();
 }
 
 void StatusLine::resizeEvent(QResizeEvent *event)

@@ -50,9 +50,11 @@ public:
 
 signals:
     void alertClicked();
+    void stateClicked();
     void jobClicked(const etcdscope::Job &job);
 
 protected:
+    void mousePressEvent(QMouseEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:

@@ -93,6 +93,8 @@ QString submenuTitleOf(MenuSection section)
         return Menus::tr("&Zoom");
     case MenuSection::Theme:
         return Menus::tr("&Theme");
+    case MenuSection::Workspaces:
+        return Menus::tr("Page");
     case MenuSection::CopyKeyAs:
         return Menus::tr("Copy &As");
     case MenuSection::MoreViews:

@@ -34,8 +34,7 @@ private slots:
             QSKIP("python3-etcd3 is not installed");
         begin();
         showTraffic();
-        ETCDSCOPE_SOON(w->says("trafficKeys", "No writes were seen") &&
-                       !w->part("traffic.openButton")->isEnabled());
+        ETCDSCOPE_SOON(w->says("trafficKeys", "No writes were seen") && !w->part("traffic.openButton"));
         ETCDSCOPE_SOON(!state().members.empty() && !state().members.front().metrics.empty());
         QVERIFY(python("for i in range(400): etcd.put('/heartbeat/worker-7', 'up' if i < 300 else str(i))\n"
                        "for i in range(200): etcd.put('/metrics/series/%d' % i, 'x')\n"

@@ -118,7 +118,7 @@ private slots:
 
         QVERIFY(w->click("clusterMore"));
         const QStringList groups = menuEntries().split(u" | "_s);
-        QCOMPARE(QApplication::activePopupWidget()->actions().size(), 20 + 3);
+        QCOMPARE(QApplication::activePopupWidget()->actions().size(), 15 + 3);
         QVERIFY(groups.size() == 4 && groups[0].contains(u"Add Member") && groups[1].contains(u"Hashes") &&
                 groups[2].contains(u"Pause Charts") && groups[3].contains(u"Lost Quorum"));
         QApplication::activePopupWidget()->close();

@@ -420,13 +420,11 @@ private slots:
     }
 
 #ifndef Q_OS_MACOS // History has other keys there
-    void controlHReplacesOnlyInAValue()
+    void controlHIsHistoryAlsoInAValue()
     {
         open();
         QVERIFY(goTo("/a"));
-        press("Ctrl+H");
-        QVERIFY(qobject_cast<QLineEdit *>(window().focusWidget()) && !w->has("keyHistoryPage"));
-        w->part("keyTree")->setFocus();
+        w->part("valueText")->setFocus();
         press("Ctrl+H");
         ETCDSCOPE_SOON(w->part("keyHistoryPage"));
     }
