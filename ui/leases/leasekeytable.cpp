@@ -2,7 +2,6 @@
 #include "ui/leases/leasekeytable.h"
 
 #include "ui/text/format.h"
-#include "ui/text/keytext.h"
 #include "ui/values/linecache.h"
 #include "ui/values/linetext.h"
 #include "ui/widgets/framerow.h"
