@@ -60,13 +60,12 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, Stag
     , m_text(makeSentences(QStringLiteral("applyText"), this))
     , m_leaveOut(new QPushButton(tr("Unstage Conflicts"), this))
     , m_stop(new QPushButton(tr("Stop"), this))
+    , m_button(newActionButton(&apply, this))
 {
-
     m_leaveOut->setObjectName(QStringLiteral("applyLeaveOut"));
     m_stop->setObjectName(QStringLiteral("applyStop"));
-    QPushButton *const button = newActionButton(&apply, this);
-    button->installEventFilter(this);
-    setButtonRole(*button, ButtonRole::Main);
+    m_button->installEventFilter(this);
+    setButtonRole(*m_button, ButtonRole::Main);
     auto *const progress = new JobBar(QStringLiteral("applyProgress"), this);
     progress->setFixedHeight(4);
     progress->setJob(&keys.apply());
@@ -77,7 +76,7 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, Stag
     state->addWidget(progress);
     state->addStretch();
     parts().addLayout(state, 1);
-    for (QPushButton *const one : {m_leaveOut, m_stop, button})
+    for (QPushButton *const one : {m_leaveOut, m_stop, m_button})
         parts().addWidget(one);
 
     m_soon.setSingleShot(true);
@@ -152,6 +151,7 @@ void ApplyBar::follow()
     const Stage::Counts counts = m_keys.stage().counts();
     const bool isBusy = m_keys.jobs().isRunning(Job::Type::Apply, &m_keys);
     m_stop->setVisible(isBusy || m_isWaiting);
+    m_button->setVisible(isBusy || counts.changes > 0);
     m_leaveOut->setVisible(!isBusy && counts.conflicts > 1);
     ActionRegistry::setUnavailableIf(
         &m_apply,

@@ -54,6 +54,7 @@ private:
     QLabel *m_text;
     QPushButton *m_leaveOut;
     QPushButton *m_stop;
+    QPushButton *m_button;
     QDeadlineTimer m_unseen;
     QTimer m_soon;
     qsizetype m_parts = 0;

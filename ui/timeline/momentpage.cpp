@@ -177,8 +177,10 @@ void MomentPage::displaySlowRequestsInSpan(TimeSpan requests, bool hasCharts)
     setTexts(tr("Slow requests in this time range"), {}, true);
 }
 
-void MomentPage::setKeysUnavailableReason(const QString &reason)
+void MomentPage::setKeysUnavailableReason(const QString &reason, bool hasSelection)
 {
+    if (m_keys)
+        m_keys->setVisible(hasSelection);
     m_whyNot->setText(m_keys ? reason : QString());
 }
 

@@ -38,7 +38,8 @@ public:
     /// Ranks the slow requests in the span `requests`. An empty span means that no log covers the range.
     void displaySlowRequestsInSpan(TimeSpan requests, bool hasCharts);
     /// Shows why the "Keys at This Time" button is disabled. An empty `reason` hides the note.
-    void setKeysUnavailableReason(const QString &reason);
+    /// Its button is shown only with a selection.
+    void setKeysUnavailableReason(const QString &reason, bool hasSelection);
     /// Pass true if this pane replaces the event list, as in a narrow window. It then has a Back button.
     void setReplacesList(bool coversList);
 

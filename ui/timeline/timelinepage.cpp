@@ -330,7 +330,7 @@ void TimelinePage::showSelection()
                                                    ? whyNot
                                                    : tr("Select an event or a time in the timeline first."));
     m_charts->setSelection(event ? event->id : 0, time);
-    m_page->setKeysUnavailableReason(whyNot);
+    m_page->setKeysUnavailableReason(whyNot, event || time != 0);
     if (event) {
         const std::vector<TimelineEvent> &events = m_excerpt->events;
         const auto next = std::ranges::upper_bound(events, event->latest, {}, &TimelineEvent::time);

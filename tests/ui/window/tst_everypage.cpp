@@ -119,8 +119,7 @@ private slots:
         QVERIFY(open("/app/users/1"));
         checkMenusOnScreen();
         QVERIFY(trigger("keys.watch") && trigger("session.pinLog"));
-        ctl("put /app/users/1 2");
-        QVERIFY(waitFor("eventTable"));
+        QTRY_VERIFY_WITH_TIMEOUT(!ctl("put /app/users/1 2").isEmpty() && part("eventTable"), 30'000);
         for (const QByteArray &page : m_pages) {
             turnTo(page);
             selectRows(1);

@@ -339,7 +339,7 @@ private slots:
         ETCDSCOPE_SOON(textOf("resolveMineRows").contains("one") &&
                        textOf("resolveTheirRows").contains("two"));
         QVERIFY(w->type("resolveResult", "both") && w->click("resolveStage") && w->trigger("view.changes"));
-        ETCDSCOPE_SOON(w->part("changes.applyButton")->isEnabled());
+        ETCDSCOPE_SOON(w->part("changes.applyButton") && w->part("changes.applyButton")->isEnabled());
         QVERIFY(w->trigger("view.keys") && w->trigger("view.changes"));
         QTest::mouseClick(w->part("changes.applyButton"), Qt::LeftButton); // it has only just appeared
         QVERIFY(!keys().apply().isActive());

@@ -42,7 +42,7 @@ AlarmsPage::AlarmsPage(const ClusterMonitor &monitor, const ClusterActions &acti
     body().addWidget(m_list);
     setFirstFocus(*this, m_list);
     addButton(actions.raiseAlarm);
-    addButton(actions.disarm);
+    m_disarm = addButton(actions.disarm);
     setButtonRole(*addButton(actions.recover), ButtonRole::Main);
     connect(&monitor, &ClusterMonitor::changed, this, &AlarmsPage::refresh);
     refresh();
@@ -66,6 +66,7 @@ void AlarmsPage::refresh()
         ids.insert(alarm.kind + ' ' + QByteArray::number(alarm.memberId));
     m_list->setRows({ids.begin(), ids.end()});
     m_list->setHeaderHidden(ids.empty());
+    m_disarm->setVisible(!ids.empty());
     if (!selected() && !ids.empty())
         m_list->select(*ids.begin());
     say(!ids.empty()              ? tr("%n alarm(s)", nullptr, int(ids.size()))

@@ -30,6 +30,7 @@ private:
 
     const ClusterState &m_cluster;
     GroupedList *m_list;
+    QWidget *m_disarm;
 };
 
 } // namespace etcdscope
