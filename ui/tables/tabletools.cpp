@@ -79,9 +79,15 @@ void TableTools::fillKeyTypes(QMenu &menu)
               [this] { m_table.chooseKeyType({}); });
     menu.addSeparator();
     auto *const pairs = new QMenu(tr("Pairs"), &menu);
-    for (const KeyType &type : KeyType::all())
-        addChoice(type.parts.size() > 1 ? *pairs : menu, formatName(type.name()),
+    QHash<QString, QMenu *> byFirstPart;
+    for (const KeyType &type : KeyType::all()) {
+        const QString name = formatName(type.name());
+        const QString first = formatName(KeyType{{type.parts.front()}}.name());
+        if (type.parts.size() > 1 && !byFirstPart.contains(first))
+            byFirstPart[first] = pairs->addMenu(first);
+        addChoice(type.parts.size() > 1 ? *byFirstPart[first] : menu, name,
                   type == m_table.contents()->layout.keyType, [this, type] { m_table.chooseKeyType(type); });
+    }
     menu.addMenu(pairs);
 }
 

@@ -37,7 +37,9 @@ void fillFormatMenu(QMenu &menu, const Encoding &used, bool isDetected,
         const Encoding other =
             withCharset({decoder->id, used.wrappers}, decoder->isText ? charsetOf(used) : Charset::Utf8);
         const Encoding encoding = used.format == decoder->id ? used : other;
-        addChoice(decoder->recognises ? menu : *others, name, encoding == used,
+        // With the entries that a table adds, the menu has no room for the rarest detected format.
+        const bool isCommon = decoder->recognises && QByteArrayView(decoder->id) != "flatbuffers";
+        addChoice(isCommon ? menu : *others, name, encoding == used,
                   [choose, encoding] { choose(encoding); });
     }
     menu.addMenu(others);
