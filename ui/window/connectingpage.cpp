@@ -223,7 +223,7 @@ void ConnectingPage::showFailure(bool isAsked)
     m_form->certificates().setServerChain(result.chain);
     m_form->showParts(parts);
     if (isAsked || !m_isEdited) // each file gets a note
-        m_card->reserveLines(parts.contains(ConnectForm::Part::Certificates) ? 4 : 0);
+        m_card->reserveLines(parts.contains(ConnectForm::Part::Certificates) ? 5 : 0);
     if (m_connections && parts.contains(ConnectForm::Part::Login)) {
         const auto [login, note] = m_connections->offeredLogin(m_attempt->triedSettings());
         m_form->prefillLogin(login, note);
