@@ -113,4 +113,16 @@ QString KeyType::text(const QByteArray &bytes) const
     return words.isEmpty() ? printable(bytes) : words.join(QLatin1String(", "));
 }
 
+std::optional<QByteArray> KeyType::bytes(const QString &line) const
+{
+    if (parts.size() == 1)
+        return scalarBytes(parts[0], line);
+    // Only a string can contain the comma.
+    const QLatin1String comma(", ");
+    const qsizetype at = parts[0] == ScalarType::String ? line.lastIndexOf(comma) : line.indexOf(comma);
+    const auto first = at < 0 ? std::nullopt : scalarBytes(parts[0], line.first(at));
+    const auto second = first ? scalarBytes(parts[1], line.sliced(at + comma.size())) : std::nullopt;
+    return second ? std::optional<QByteArray>(*first + *second) : std::nullopt;
+}
+
 } // namespace etcdscope

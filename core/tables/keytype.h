@@ -25,6 +25,8 @@ struct KeyType
     [[nodiscard]] QStringList texts(const QByteArray &bytes) const;
     /// The parts in one line, or the printable form of bytes that are not of this type.
     [[nodiscard]] QString text(const QByteArray &bytes) const;
+    /// The inverse of text(); std::nullopt if the line is not of this type.
+    [[nodiscard]] std::optional<QByteArray> bytes(const QString &line) const;
 
     bool operator==(const KeyType &) const = default;
 };

@@ -218,8 +218,7 @@ void RowStager::check(const Plan &plan, const std::vector<Entry> &existing)
     if (const QByteArray key = m_keys.pending().put(writes, plan.seen, indexedRows).blockedKey;
         !key.isEmpty())
         return finish(Refusal{.key = key, .isPending = true});
-    emit staged(qint64(plan.writes.size()), qint64(linked.size()),
-                m_edits.front().kind == Edit::Kind::Create);
+    emit staged(qint64(plan.writes.size()), qint64(linked.size()));
     finish({});
 }
 

@@ -68,7 +68,7 @@ public:
     [[nodiscard]] QList<TableIndex> indexes() const { return m_indexes.values(); }
 
 signals:
-    void staged(qint64 rows, qint64 indexRows, bool isNewRow);
+    void staged(qint64 rows, qint64 indexRows);
     void indexesChanged();
     void refused(const etcdscope::RowStager::Refusal &refusal, const etcdscope::RowStager::Edit &edit);
 

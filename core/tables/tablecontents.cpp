@@ -154,6 +154,37 @@ void addKubectlCells(TableRow &row, const TableLayout &layout, const Datum &obje
     }
 }
 
+/// The notation of a cell looks like JSON. A whole value in another text format appears as it is stored.
+void showStoredText(TableCell &cell, const QByteArray &value, const Encoding &chosen,
+                    const QByteArray &format)
+{
+    const bool isStructured = cell.kind == Datum::Kind::Map || cell.kind == Datum::Kind::List;
+    if (isStructured && format != "json" && decoderOf(format).isText) {
+        cell.text = valueLine(value, chosen).text.toStdString();
+        cell.isWhole = false;
+    }
+}
+
+/// Each cell of a subfolder is one of its keys. The subfolder has no value of its own.
+void addSubfolderCells(TableRow &row, const TableLayout &layout, const DecodedValue &record)
+{
+    addFieldCells(row, layout, record, {});
+    for (size_t i = 0; i < row.cells.size(); ++i) {
+        TableCell &cell = row.cells[i];
+        const FieldPath &path = layout.fields[qsizetype(i)];
+        cell.isString = false; // plain text has no types, so 5432 needs no quotes
+        if (path.isEmpty()) {
+            cell = {};
+        } else if (const Entry *const key = row.keyOfColumn(path); key && cell.kind >= Datum::Kind::List) {
+            const Encoding chosen = layout.rules.ruleOf(key->key).encoding;
+            showStoredText(cell, key->value, chosen,
+                           decodeValue(key->value, chosen, lineLimits()).encoding.format);
+        }
+    }
+    if (std::ranges::none_of(row.cells, [](const TableCell &cell) { return cell.kind.has_value(); }))
+        row.cells.clear();
+}
+
 SharedRow decodedRow(TableRow row, const TableContents &table, FilterMatcher &matcher)
 {
     const TableLayout &layout = table.layout;
@@ -172,6 +203,8 @@ SharedRow decodedRow(TableRow row, const TableContents &table, FilterMatcher &ma
     } else if (!row.isFolder()) {
         const DecodedValue saved = row.staged ? layout.decode(key, row.entry.value) : DecodedValue();
         addFieldCells(row, layout, value, saved);
+        if (const qsizetype whole = layout.fields.indexOf(FieldPath()); whole >= 0)
+            showStoredText(row.cells[whole], row.value(), layout.encodingOf(key), value.encoding.format);
         const bool isRevealed = layout.rules.secrets() && layout.rules.secrets()->revealsAll();
         const std::optional<Datum> secret =
             isRevealed ? std::nullopt : maskedSecret(value.layers.last(), {}, lineLimits());
@@ -179,11 +212,7 @@ SharedRow decodedRow(TableRow row, const TableContents &table, FilterMatcher &ma
             coverCells(row, layout, value.datum, *secret);
         addKubectlCells(row, layout, secret ? *secret : value.datum, saved.datum);
     } else if (!row.subfolderKeys.empty()) {
-        addFieldCells(row, layout, value, {});
-        for (TableCell &cell : row.cells)
-            cell.isString = false; // plain text has no types, so 5432 needs no quotes
-        if (std::ranges::none_of(row.cells, [](const TableCell &cell) { return cell.kind.has_value(); }))
-            row.cells.clear();
+        addSubfolderCells(row, layout, value);
     }
     return std::make_shared<TableRow>(std::move(row));
 }

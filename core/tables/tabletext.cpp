@@ -78,7 +78,9 @@ std::optional<TableText> tableText(const TableContents &table, const std::vector
             const Datum &value = expanded && !path.isEmpty() ? expanded->datum : decoded.datum;
             const auto cell = kubectlHeading(path).isEmpty() ? std::nullopt : kubectlCell(value, path);
             const Datum printed = cell ? Datum::ofText(kubectlText(path, *cell, now)) : Datum();
-            const Datum *const field = cell ? &printed : findField(value, path);
+            const Datum *const field = row.isFolder() && path.isEmpty() ? nullptr
+                                       : cell                           ? &printed
+                                                                        : findField(value, path);
             const QByteArray meaning = field ? meaningOf(*field).toUtf8() : QByteArray();
             if (field)
                 object.add(Datum::ofText(names[cells.size()]),
@@ -109,7 +111,8 @@ TableText cellText(const TableContents &table, int place, const FieldPath &path)
     const Datum *const field = findField(expanded && !path.isEmpty() ? expanded->datum : decoded.datum, path);
     if (!field)
         return {};
-    TableText copied{.text = fieldText(*field), .rows = 1};
+    const bool isStoredText = path.isEmpty() && !row.problem && decoderOf(decoded.encoding.format).isText;
+    TableText copied{.text = isStoredText ? decoded.layers.last() : fieldText(*field), .rows = 1};
     Encoding encoding = table.layout.encodingOf(row.entry.key);
     if (!path.isEmpty()) // the field is judged by its own name
         encoding.key += '/' + path.last();

@@ -7,7 +7,6 @@
 #include "ui/values/valueeditor.h"
 #include "ui/values/valueproblems.h"
 #include "ui/values/valuereader.h"
-#include "ui/workspace/writetarget.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -65,13 +64,12 @@ void fillTable(WorkspaceBench &bench)
 
 void measureTable(WorkspaceBench &bench, QJsonObject &figures)
 {
-    WriteTarget target(bench.session);
     QWidget window;
     window.resize(900, 700);
     window.show();
     bench.live(200);
     const double before = WorkspaceBench::peakMebibytes();
-    TablePanel panel(bench.link().keys(), target, bench.actions, &window);
+    TablePanel panel(bench.link().keys(), &window);
     panel.resize(window.size());
     const FolderTable &table = panel.table();
     auto *const view = panel.findChild<QTableView *>();

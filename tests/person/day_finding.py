@@ -130,7 +130,7 @@ def go_on_with_a_renamed_directory(me):
 def leave_a_new_key_and_finish_it(me, confirm):
     me.presses("ctrl+n")
     me.fills("Key", me.name("fresh"))
-    me.presses("Tab")
+    me.presses("Return")
     me.types("value")
     me.presses("Escape")
     me.clicks("Continue")

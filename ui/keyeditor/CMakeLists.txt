@@ -75,6 +75,7 @@ etcdscope_room(
   ui_text
   ui_workspace
   ui_values
+  ui_tables
   ui_review
   ui_leases
   LIBRARIES

@@ -18,7 +18,8 @@ enum class CommandPlace {
     KeyMenuUnderMore, ///< KeyMenu, but in its section MoreKeys instead of the command's section
     ListMenu,         ///< beside the search field
     ResultsMenu,      ///< below the results of a search
-    FolderMenu,       ///< above the table of a folder
+    RowsMenu,         ///< the submenu of KeyMenu that copies the rows of a table
+    SelectedRows,     ///< has its shortcut in a table while rows are selected
     TabMenu,
     EmptySpaceMenu,     ///< the context menu below the last row of the tree
     OnlyWithKubernetes, ///< hidden in its menus unless the cluster has Kubernetes objects
@@ -27,8 +28,8 @@ enum class CommandPlace {
     Forward,
     ParentFolder,
     NewKey,
-    NewKeyHere,
-    NewDirectory,
+    Paste,
+    Subfolders,
     Save,
     Stage,
     WriteAgain,

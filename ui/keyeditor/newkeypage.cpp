@@ -8,8 +8,10 @@
 #include "core/values/keptmasks.h"
 #include "ui/keyeditor/appcompleter.h"
 #include "ui/keyeditor/targetname.h"
+#include "ui/tables/rowpanel.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
+#include "ui/text/formatname.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
 #include "ui/values/valueeditor.h"
@@ -40,6 +42,8 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 
+#include <QDateTime>
+#include <QUuid>
 #include <algorithm>
 #include <utility>
 
@@ -53,6 +57,30 @@ Encoding maskedEncoding(const Preferences &preferences)
     return {.secrets = preferences.rules().secrets()};
 }
 
+/// The emptiest value that the format has.
+QByteArray blankValue(const Encoding &encoding)
+{
+    using enum Datum::Kind;
+    for (const Datum::Kind kind : {Map, List, Text, Bytes, Null}) {
+        if (const EncodedValue blank = encodeValue({encoding}, {kind}); !blank.error)
+            return blank.bytes;
+    }
+    return {};
+}
+
+/// A new UUID or the present time for each part of such a type.
+QString suggestedTypedKey(const KeyType &type)
+{
+    QStringList parts;
+    for (const ScalarType part : type.parts) {
+        const bool isTime = part == ScalarType::Timestamp || part == ScalarType::LittleTimestamp;
+        parts += part == ScalarType::Uuid ? QUuid::createUuid().toString(QUuid::WithoutBraces)
+                 : isTime                 ? utcText(QDateTime::currentSecsSinceEpoch())
+                                          : QString();
+    }
+    return parts.join(QLatin1String(", "));
+}
+
 } // namespace
 
 NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, const StoreFeatures &features,
@@ -64,6 +92,7 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
     , m_drafts(keys.drafts())
     , m_target(target)
     , m_features(features)
+    , m_stager(keys)
     , m_separator(keys.index().separator())
     , m_message(new MessageBar(this))
     , m_key(new QLineEdit(this))
@@ -92,8 +121,6 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
     m_key->setObjectName(QStringLiteral("newKeyName"));
     m_key->setAccessibleName(tr("Key"));
     m_key->setFont(monospaceFont());
-    m_key->setPlaceholderText(features.binaryKeysAndValues ? tr("Any text. Other bytes: \\x00 to \\xff")
-                                                           : tr("Path starting with “/”"));
     m_keyLabel->setBuddy(m_key);
     m_timeToLive->setObjectName(QStringLiteral("newKeyTimeToLive"));
     m_make->setObjectName(QStringLiteral("newKeyMake"));
@@ -172,7 +199,7 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
     m_value->setKeySpace(keys);
     m_value->maskSecrets();
     new AppCompleter(
-        keys, *this, [this] { return readTypedKey(m_key->text()).bytes; }, m_key);
+        keys, *this, [this] { return readTypedKey(name()).bytes; }, m_key);
     followRule();
     connect(&m_preferences, &Preferences::changed, this, &NewKeyPage::followRule);
     connect(&m_value->problems(), &ValueProblems::changed, this, &NewKeyPage::problemsChanged);
@@ -191,7 +218,6 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
         check();
     });
     connect(m_key, &QLineEdit::returnPressed, m_value, &ValueEditor::focusViewer);
-    m_key->installEventFilter(this);
     connect(m_lease, &QLineEdit::returnPressed, m_value, &ValueEditor::focusViewer);
     m_stageButton->setObjectName(QStringLiteral("newKeyStage"));
     new StageKey(*this, *m_stageButton);
@@ -203,7 +229,17 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
         else
             askToDiscard(*this, [this] { cancel(); });
     });
-    new FormKeys(*this, [this] { create(false); });
+    new FormKeys(*this, [this] { save(); });
+    connect(&m_stager, &RowStager::staged, this, [this] {
+        m_value->setEditable(true);
+        clear();
+        emit cancelled(); // back to the table, which shows the row
+    });
+    connect(&m_stager, &RowStager::refused, this,
+            [this](const RowStager::Refusal &refusal, const RowStager::Edit &edit) {
+                m_value->setEditable(true);
+                m_message->showMessage(Severity::Warning, RowPanel::refusalText(refusal, edit.layout));
+            });
     connect(m_key, &QLineEdit::textEdited, this, &NewKeyPage::followName);
     connect(&m_drafts, &DraftStore::newKeyRestored, this, &NewKeyPage::showDraft);
     showDraft();
@@ -213,7 +249,7 @@ void NewKeyPage::showDraft()
 {
     const NewKeyDraft draft = m_drafts.newKey(); // a copy, because each field stores the form again
     m_value->openValue(draft.value, textViewer, maskedEncoding(m_preferences));
-    m_key->setText(draft.name);
+    setName(draft.name);
     m_lease->setText(draft.lease);
     if (!draft.timeToLive.isEmpty())
         m_timeToLive->setEditText(draft.timeToLive);
@@ -227,7 +263,7 @@ void NewKeyPage::storeDraft()
     const bool hasTime = m_timeToLive->seconds() || !m_timeToLive->problem().isEmpty();
     m_pending.updateNewKey(isEmpty()
                                ? NewKeyDraft()
-                               : NewKeyDraft{.name = m_key->text(),
+                               : NewKeyDraft{.name = name(),
                                              .value = m_value->value(),
                                              .timeToLive = hasTime ? m_timeToLive->currentText() : QString(),
                                              .lease = m_lease->text(),
@@ -274,6 +310,15 @@ void NewKeyPage::makeChanged()
     const Make kind = make();
     m_title->setText(kind == Make::Directory ? tr("New directory") : tr("New key"));
     m_keyLabel->setText(kind == Make::Key ? tr("&Key:") : tr("&Directory:"));
+    m_key->setPlaceholderText(m_features.binaryKeysAndValues ? tr("Any text. Other bytes: \\x00 to \\xff")
+                                                             : tr("Path starting with “/”"));
+    if (m_table) {
+        m_title->setText(tr("New key in slot %1").arg(slotNumber(m_table->scope.prefix)));
+        m_key->setPlaceholderText(formatName(m_table->keyType.name()));
+    }
+    m_timeToLive->setEnabled(!m_table);
+    m_lease->setEnabled(!m_table);
+    m_create->setVisible(!m_table);
     m_key->setAccessibleName(kind == Make::Key ? tr("Key") : tr("Directory"));
     m_value->setVisible(kind != Make::Directory);
     followRule();
@@ -282,15 +327,17 @@ void NewKeyPage::makeChanged()
 
 void NewKeyPage::suggest(const QByteArray &key, Make make)
 {
+    if (m_table && isEmpty())
+        clear();
     if (isEmpty())
         m_make->setCurrentIndex(std::max(m_make->findData(int(make)), 0));
-    if (!m_key->text().isEmpty() && m_key->text() != m_suggested) {
+    if (m_table || (!name().isEmpty() && name() != m_suggested)) {
         const QString wanted = printable(key);
-        if (m_key->text().startsWith(wanted))
+        if (name().startsWith(wanted))
             return;
         ask(*this, {.name = "useNameQuestion",
                     .title = tr("You have an unfinished new key. Rename it to “%1”?").arg(wanted),
-                    .answers = {{tr("Rename"), "useNameButton", [this, wanted] { m_key->setText(wanted); },
+                    .answers = {{tr("Rename"), "useNameButton", [this, wanted] { setName(wanted); },
                                  ButtonRole::Main}},
                     .cancel = {tr("Keep Name"), "keepNameButton"}});
         return;
@@ -301,9 +348,50 @@ void NewKeyPage::suggest(const QByteArray &key, Make make)
     offerDiscarded();
 }
 
+void NewKeyPage::useTypedTable(const TableLayout &table, const TableRow *example)
+{
+    const QByteArray &slot = table.scope.prefix;
+    const QByteArray key = readTypedKey(name()).bytes;
+    const bool wasEmpty = isEmpty();
+    const bool fitsType = key == slot || !table.keyType.texts(key.mid(slot.size())).isEmpty();
+    if (m_table || !key.startsWith(slot) || !fitsType)
+        return;
+    if (wasEmpty)
+        m_suggestedValue = example ? example->value() : blankValue(table.encoding);
+    m_table = table;
+    m_value->openValue(
+        wasEmpty ? m_suggestedValue : QByteArray(m_value->value()), {},
+        table.encodingOf(example ? example->entry.key : slot).withKeysOf(maskedEncoding(m_preferences)));
+    m_key->setText(key == slot ? suggestedTypedKey(table.keyType) : table.nameOf(key));
+    m_key->selectAll();
+    if (wasEmpty)
+        m_suggested = name();
+    m_timeToLive->setSeconds(std::nullopt);
+    m_lease->clear();
+    makeChanged();
+}
+
+/// A typed key that is not valid yet is kept as its text, so that a restart loses nothing.
+QString NewKeyPage::name() const
+{
+    const QString text = m_key->text();
+    return m_table ? printable(QByteArray(m_table->scope.prefix +
+                                          m_table->keyType.bytes(text).value_or(text.toUtf8())))
+                   : text;
+}
+
+void NewKeyPage::setName(const QString &name)
+{
+    const bool wasTyped = std::exchange(m_table, std::nullopt).has_value();
+    m_key->setText(name);
+    if (wasTyped)
+        makeChanged();
+}
+
 bool NewKeyPage::isEmpty()
 {
-    return (m_key->text().isEmpty() || m_key->text() == m_suggested) && m_value->value().isEmpty();
+    return (m_key->text().isEmpty() || name() == m_suggested) &&
+           (m_value->value().isEmpty() || m_value->value() == m_suggestedValue);
 }
 
 void NewKeyPage::focusKey()
@@ -339,7 +427,10 @@ QString NewKeyPage::nameProblem(const QByteArray &name) const
 
 QString NewKeyPage::problem() const
 {
-    const TypedKey typed = readTypedKey(m_key->text());
+    if (m_table && m_table->keyType.bytes(m_key->text()).value_or(QByteArray()).isEmpty())
+        return tr("Enter a key of the type %1, as the table shows it.")
+            .arg(formatName(m_table->keyType.name()));
+    const TypedKey typed = readTypedKey(name());
     if (!typed.problem.isEmpty())
         return typed.problem;
     if (const QString wrong = nameProblem(typed.bytes); !wrong.isEmpty())
@@ -365,7 +456,7 @@ void NewKeyPage::check()
     storeDraft();
     m_value->problems().setLease(entryOf(typedWrite()).lease.stored());
     const QString wrong = problem();
-    const QString shown = readTypedKey(m_key->text()).shown;
+    const QString shown = readTypedKey(name()).shown;
     if (m_key->text().isEmpty() && m_lease->text().isEmpty())
         m_keyProblem->clear(); // an empty form is no mistake yet
     else if (wrong.isEmpty() && !shown.isEmpty())
@@ -382,7 +473,7 @@ void NewKeyPage::check()
 
 Write NewKeyPage::typedWrite() const
 {
-    const QByteArray key = readTypedKey(m_key->text()).bytes;
+    const QByteArray key = readTypedKey(name()).bytes;
     if (make() == Make::Key)
         return Write::create(key, m_value->value(), lease().value_or(LeaseChoice::detach()), timeToLive());
     return Write::makeDirectory(key.endsWith('/') ? key : key + '/', timeToLive());
@@ -390,7 +481,7 @@ Write NewKeyPage::typedWrite() const
 
 void NewKeyPage::followRule()
 {
-    const QByteArray name = readTypedKey(m_key->text()).bytes;
+    const QByteArray name = readTypedKey(this->name()).bytes;
     const bool needsSeparator = make() == Make::KeyInOrder && !name.endsWith('/');
     m_value->setEncoding(m_value->chosenEncoding().withKeysOf(maskedEncoding(m_preferences)));
     m_value->setNewKey(m_preferences.rules().ruleOf(needsSeparator ? name + '/' : name).encoding);
@@ -456,6 +547,12 @@ void NewKeyPage::stage()
     Write typed = typedWrite();
     typed.isTyped = true;
     m_pending.copyMasks({}, typed.key);
+    if (m_table) {
+        m_value->setEditable(false); // what is typed meanwhile would be cleared
+        if (m_stager.editsUnderWay() == 0)
+            m_stager.stage({RowStager::Edit::Kind::Create, *m_table, {{typed.key, typed.value}}});
+        return;
+    }
     if (m_pending.hasValue(typed.key) || m_pending.add({sharedChange({typed})}) > 0)
         return m_message->showMessage(
             Severity::Warning,
@@ -470,7 +567,7 @@ void NewKeyPage::writeUnread()
         return;
     m_isUnread = true;
     m_pending.copyMasks({}, typedWrite().key);
-    await(m_writer.start(Write::writeUnread(readTypedKey(m_key->text()).bytes, m_value->value(),
+    await(m_writer.start(Write::writeUnread(readTypedKey(name()).bytes, m_value->value(),
                                             lease().value_or(LeaseChoice::detach()), timeToLive()),
                          consent()));
 }
@@ -576,7 +673,8 @@ void NewKeyPage::unknown(const WriteOutcome &outcome)
 void NewKeyPage::clear()
 {
     m_suggested.clear();
-    m_key->clear();
+    m_suggestedValue.clear();
+    setName({});
     m_lease->clear();
     m_timeToLive->setSeconds(std::nullopt);
     m_value->openValue({}, textViewer, maskedEncoding(m_preferences));
@@ -584,17 +682,6 @@ void NewKeyPage::clear()
     m_files->leave();
     m_limit->dismiss();
     check();
-}
-
-/// Tab leads from the name to the value. What is between them is rarely needed; Shift+Tab leads there.
-bool NewKeyPage::eventFilter(QObject *watched, QEvent *event)
-{
-    if (watched != m_key || event->type() != QEvent::KeyPress || m_value->isHidden() ||
-        static_cast<QKeyEvent *>(event)->key() != Qt::Key_Tab ||
-        static_cast<QKeyEvent *>(event)->modifiers() != Qt::NoModifier)
-        return QWidget::eventFilter(watched, event);
-    m_value->focusViewer();
-    return true;
 }
 
 void NewKeyPage::requestStage()
@@ -650,7 +737,7 @@ void NewKeyPage::putAside()
     if (isEmpty())
         emit cancelled();
     else
-        emit setAside(keptText(m_key->text()));
+        emit setAside(keptText(name()));
 }
 
 } // namespace etcdscope

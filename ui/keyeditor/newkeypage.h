@@ -4,6 +4,7 @@
 #include "core/base/call.h"
 #include "core/edit/draft.h"
 #include "core/edit/keywriter.h"
+#include "core/tables/rowstager.h"
 
 #include <QWidget>
 
@@ -43,6 +44,10 @@ public:
 
     /// Suggests a key or the beginning of one; when something else was typed already, that stays.
     void suggest(const QByteArray &key, Make make = Make::Key);
+    /// Takes the key in the type of a typed table, and the value in its format, unless the form has a key
+    /// outside that table. An empty form gets the value of `example`, which may be null. The row can only be
+    /// staged, because its rows in the indexes must be written with it.
+    void useTypedTable(const TableLayout &table, const TableRow *example);
     [[nodiscard]] bool isEmpty();
     void focusKey();
     /// Hands the keystrokes that the editor holds back to the drafts.
@@ -50,7 +55,7 @@ public:
     /// Puts the cursor where the user probably stopped typing.
     void resume();
     // These do for the form what the commands of the same name do for the open key.
-    void save() { create(false); }
+    void save() { m_table ? requestStage() : create(false); }
     void requestStage();
     void editTimeToLive();
     void loadFile();
@@ -69,7 +74,6 @@ signals:
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
-    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void create(bool isClicked);
@@ -80,6 +84,9 @@ private:
     void nameButton();
     void followRule();
     void stage();
+    /// The whole key in printable form, also in a typed table.
+    [[nodiscard]] QString name() const;
+    void setName(const QString &name);
     [[nodiscard]] Write typedWrite() const;
     void writeUnread();
     void await(quint64 run);
@@ -111,6 +118,9 @@ private:
     bool m_createsWhenChecked = false; // unless the validator finds a problem
     NewKeyDraft m_discarded;           // offered when the empty form opens again
     QString m_suggested;
+    QByteArray m_suggestedValue;
+    std::optional<TableLayout> m_table; // set while m_key has a typed key, without its slot
+    RowStager m_stager;
     bool m_isNameUntouched = false; // since it was suggested
     const char m_separator;
     MessageBar *m_message;

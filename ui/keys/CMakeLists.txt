@@ -22,6 +22,7 @@ etcdscope_room(
   commands/keycontext.cpp
   commands/keycontext.h
   commands/tabcommands.cpp
+  commands/tablecommands.cpp
   commands/transfercommands.cpp
   commands/viewcommands.cpp
   keyfinder.cpp

@@ -7,10 +7,8 @@ etcdscope_room(
   apptablemodel.h
   rowmodel.cpp
   rowmodel.h
-  rowsheet.cpp
-  rowsheet.h
-  tableactions.cpp
-  tableactions.h
+  rowpanel.cpp
+  rowpanel.h
   tablemodel.cpp
   tablemodel.h
   tablepanel.cpp

@@ -8,7 +8,6 @@
 #include "core/preferences/preferences.h"
 #include "ui/query/queryfield.h"
 #include "ui/tables/apptablemodel.h"
-#include "ui/tables/tableactions.h"
 #include "ui/tables/tableview.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
@@ -21,29 +20,23 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/taborder.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/problemlist.h"
 #include "ui/workspace/readingline.h"
 #include "ui/workspace/stagedproblems.h"
-#include "ui/workspace/workspace.h"
 
-#include <QHeaderView>
 #include <QMenu>
-
-#include <numeric>
+#include <QShortcut>
 
 namespace etcdscope {
 
 AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
-    : QWidget(parent)
-    , m_keys(keys)
+    : RowPanel(keys, new AppTableModel(keys, !isPast && keys.store().features().changes, nullptr),
+               QStringLiteral("app"), parent)
     , m_isEditable(!isPast && keys.store().features().changes)
-    , m_stager(keys)
     , m_header(new FrameRow(FrameRow::Kind::Head, this))
     , m_facts(new FactsLabel(this))
-    , m_filter(new QueryField(this))
     , m_tables(new MenuButton(
           QStringLiteral("appTables"),
           [this](QMenu &menu) {
@@ -56,46 +49,31 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
                             });
           },
           this))
-    , m_message(new MessageBar(this))
-    , m_model(new AppTableModel(keys, m_isEditable, this))
-    , m_view(new TableView(*m_model, this))
+    , m_model(qobject_cast<AppTableModel *>(m_view->model()))
     , m_note(new NoteLine(Glyph::Information, QStringLiteral("appNote"), this))
     , m_problems(new ProblemList(QStringLiteral("app"), this))
-    , m_staged(new NoteLine(Glyph::Changes, QStringLiteral("appStaged"), this))
     , m_stagedProblems(new StagedProblems(keys, QStringLiteral("appStaged"), this))
 {
     buildLayout();
-    addCommands();
     connect(&Apps::of(keys), &Apps::installationsChanged, this, &AppPanel::chooseTable);
     connect(m_filter, &QueryField::queryChanged, this, [this] {
         m_source.filter = m_filter->interpretedQuery();
         cancelBuild();
         rebuildTable();
     });
-    const auto focusRows = [this] { m_view->setFocus(Qt::OtherFocusReason); };
-    for (const auto signal : {&FilterField::listRequested, &FilterField::left})
-        connect(m_filter, signal, this, focusRows);
-    connect(m_filter, &QLineEdit::returnPressed, this, focusRows);
     // Do not rebuild during a cell edit, so that the edit is based on the row that the user saw.
     connect(m_view, &TableView::editingChanged, this, [this](bool isEditing) {
         m_isEditing = isEditing;
         isEditing ? cancelBuild() : rebuildTable();
     });
     connect(m_view, &TableView::linkClicked, this, &AppPanel::goToLinkTarget, Qt::QueuedConnection);
-    connect(m_view->horizontalHeader(), &QHeaderView::sectionClicked, this, &AppPanel::sortBy);
-    connect(m_model, &RowModel::cellEdited, this, &AppPanel::stageCells);
-    connect(m_view, &TableView::cellTextChanged, this, [this](const QModelIndex &cell, const QString &text) {
-        m_stager.backUp(editOfCell(cell, text));
-    });
-    connect(m_view, &TableView::editingChanged, &m_stager, &RowStager::dropBackup);
-    connect(&m_stager, &RowStager::refused, this,
-            [this](const RowStager::Refusal &refusal, const RowStager::Edit &edit) {
-                refuse(QString::fromUtf8(edit.typed), TableActions::refusalText(refusal, edit.layout));
-            });
-    connect(&m_stager, &RowStager::staged, m_message, &MessageBar::dismiss);
+    connect(m_view, &TableView::linkRequested, this, &AppPanel::openCurrentLink);
+    if (isPast) // there, the commands on keys do not exist
+        new QShortcut(
+            QKeySequence::Copy, m_view, [this] { copyRows(TableFormat::Tabs); }, Qt::WidgetShortcut);
     connect(m_problems, &ProblemList::openKeyRequested, this, &AppPanel::request);
     connect(m_problems, &ProblemList::stageRequested, this,
-            [this, focusRows](const QByteArray &key, const ProblemFix &fix) {
+            [this](const QByteArray &key, const ProblemFix &fix) {
                 const AppTable &table = *m_model->table();
                 focusRows(); // the clicked button is about to be removed
                 m_stager.stage({.layout = {.scope = {m_source.folder}, .encoding = {"text"}},
@@ -106,34 +84,23 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
         if (m_reader)
             m_reader->retryReadingKeys();
     });
-    connect(m_staged, &NoteLine::linkClicked, this,
-            [this] { Workspace::lead(this, ToStage{.api = m_keys.store().api()}); });
 }
 
 AppPanel::~AppPanel()
 {
     cancelBuild();
-    m_view->disconnect(this);
-    delete m_view; // the view must be destroyed before its model
 }
 
 void AppPanel::buildLayout()
 {
     setObjectName(QStringLiteral("appPanel"));
-    setFirstFocus(*this, m_view);
     m_facts->setObjectName(QStringLiteral("appFacts"));
-    m_message->setObjectName(QStringLiteral("appMessage"));
     m_view->setObjectName(QStringLiteral("appTable"));
     m_view->setAccessibleDescription(
         tr("Enter opens the row. Ctrl+Enter follows a link. F2 edits the cell."));
-    m_filter->setObjectName(QStringLiteral("appFilter"));
     m_reading = m_filter->makeInterpretationLine(this);
-    m_filter->setAccessibleName(tr("Search rows"));
-    m_filter->setPlaceholderText(tr("Text, or field > 5"));
     m_problems->setContentsMargins(16, 4, 12, 4);
     m_stagedProblems->setVisible(m_isEditable);
-    m_facts->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_facts->setMinimumWidth(6 * fontMetrics().height());
     m_tables->setFixedHeight(FrameRow::heightOf(FrameRow::Kind::Second, fontMetrics()) - 1);
     QHBoxLayout *const facts = newRow(new QWidget(this), styleSpacing);
     facts->addWidget(m_facts, 1);
@@ -160,56 +127,15 @@ QWidget &AppPanel::factsWidget() const
     return *m_facts->parentWidget();
 }
 
-void AppPanel::addCommands()
+void AppPanel::copyRows(TableFormat)
 {
-    auto *const menu = new QMenu(this);
-    menu->setObjectName(QStringLiteral("appMenu"));
-    const auto add = [&](const QString &text, const QList<QKeySequence> &keys,
-                         const std::function<void()> &act) {
-        QAction *const action =
-            menu->addAction(text + u'\t' + keys.value(0).toString(QKeySequence::NativeText), this, act);
-        for (const QKeySequence &key : keys)
-            m_view->bindKey(key, action);
-    };
-    const auto openRow = [this] { request(m_model->keyAt(m_view->currentIndex().row())); };
-    add(tr("&Open Key"), {Qt::Key_Return, Qt::Key_Enter}, openRow);
-    add(tr("&Follow Link"), {Qt::CTRL | Qt::Key_Return, Qt::CTRL | Qt::Key_Enter},
-        [this] { openCurrentLink(); });
-    if (m_isEditable) {
-        add(tr("&Edit Cell"), {Qt::Key_F2}, [this] {
-            const QModelIndex cell = m_view->currentIndex();
-            cell.flags() & Qt::ItemIsEditable
-                ? m_view->edit(cell)
-                : warn(tr("This cell cannot be edited here. Open the key instead."));
+    const std::vector<int> places = placesToCopy();
+    inBackground(
+        this, [table = m_model->table(), places] { return table->text(places); },
+        [this, count = int(places.size())](const QString &text) {
+            copyShownText(text);
+            emit statusMessageRequested(tr("%Ln row(s) copied", nullptr, count));
         });
-        add(tr("&Undo Staging"), {Qt::CTRL | Qt::Key_Z}, [this] {
-            if (m_keys.stage().canUndoLast())
-                m_keys.pending().undoStaging();
-        });
-        add(tr("&Redo Staging"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z}, [this] {
-            if (m_keys.stage().canRedo())
-                m_keys.pending().redoStaging();
-        });
-    }
-    add(tr("&Copy Rows"), {Qt::CTRL | Qt::Key_C}, [this] {
-        std::vector<int> places = m_view->selectedPlaces();
-        if (places.empty()) {
-            places.resize(m_model->rowCount());
-            std::iota(places.begin(), places.end(), 0);
-        }
-        inBackground(
-            this, [table = m_model->table(), places] { return table->text(places); },
-            [this, count = int(places.size())](const QString &text) {
-                copyShownText(text);
-                emit statusMessageRequested(tr("%Ln row(s) copied", nullptr, count));
-            });
-    });
-    add(tr("&Sort by This Column"), {}, [this] { sortBy(m_view->currentIndex().column()); });
-    connect(m_view, &TableView::doubleClicked, this, [this, openRow](const QModelIndex &cell) {
-        cell.flags() & Qt::ItemIsEditable ? m_view->edit(cell) : openRow();
-    });
-    connect(m_view, &QWidget::customContextMenuRequested, menu,
-            [this, menu](const QPoint &place) { menu->popup(m_view->viewport()->mapToGlobal(place)); });
 }
 
 void AppPanel::open(const QByteArray &folder)
@@ -347,15 +273,9 @@ void AppPanel::showFacts(bool isLoading)
                       tr("Review and Apply"));
 }
 
-void AppPanel::focusFilter()
+void AppPanel::openCell(const QModelIndex &cell)
 {
-    m_filter->setFocus(Qt::ShortcutFocusReason);
-    m_filter->selectAll();
-}
-
-int AppPanel::unstagedEditCount() const
-{
-    return m_stager.editsUnderWay() + (m_view->hasEditedCell() ? 1 : 0);
+    request(m_model->keyAt(cell.row()));
 }
 
 void AppPanel::request(const QByteArray &path)
@@ -394,7 +314,7 @@ void AppPanel::openCurrentLink()
     menu->popup(m_view->viewport()->mapToGlobal(m_view->visualRect(m_view->currentIndex()).bottomLeft()));
 }
 
-void AppPanel::sortBy(int column)
+void AppPanel::sortByColumn(int column)
 {
     if (m_model->headerData(column, Qt::Horizontal, RowModel::countdownRole).toBool())
         return emit statusMessageRequested(
@@ -403,7 +323,6 @@ void AppPanel::sortBy(int column)
     rebuildTable();
 }
 
-/// The edit has only the row of `cell`.
 RowStager::Edit AppPanel::editOfCell(const QModelIndex &cell, const QString &text) const
 {
     const AppTable &table = *m_model->table();
@@ -419,38 +338,17 @@ RowStager::Edit AppPanel::editOfCell(const QModelIndex &cell, const QString &tex
             .typed = text.toUtf8()};
 }
 
-void AppPanel::stageCells(const QModelIndex &cell, const QString &text)
+QString AppPanel::addRows(RowStager::Edit &edit, const QModelIndex &cell,
+                          const std::vector<int> &places) const
 {
     const AppTable &table = *m_model->table();
-    const FieldPath path = m_model->cellAt(cell)->spot.path;
-    std::vector<int> places = m_view->selectedPlaces();
-    if (!std::ranges::binary_search(places, cell.row()))
-        places = {cell.row()};
-    if (std::ssize(places) > RowStager::mostRows)
-        return refuse(text, tr("Nothing was staged. At most %1 rows can be changed at once.")
-                                .arg(formatNumber(RowStager::mostRows)));
-    RowStager::Edit edit = editOfCell(cell, text);
-    edit.rows.clear();
     for (const int place : places) {
         const AppSpot &spot = table.rows[place].cells[cell.column()].spot;
-        if (spot.key.isEmpty() || spot.path != path)
-            return refuse(text, tr("Nothing was staged. This cell cannot be edited in all selected rows."));
+        if (spot.key.isEmpty() || spot.path != m_model->cellAt(cell)->spot.path)
+            return tr("Nothing was staged. This cell cannot be edited in all selected rows.");
         edit.rows.push_back(table.storedEntry(spot.key));
     }
-    m_stager.stage(std::move(edit));
-}
-
-void AppPanel::refuse(const QString &typed, const QString &reason)
-{
-    warn(reason);
-    m_view->reopenCell(typed);
-}
-
-void AppPanel::warn(const QString &text)
-{
-    m_message->showMessage(Severity::Warning, text);
-    if (!isVisible()) // an edit can be refused after the user has left the table
-        Workspace::say(this, text);
+    return {};
 }
 
 } // namespace etcdscope

@@ -7,8 +7,8 @@
 #include "core/keys/livefeed.h"
 #include "core/preferences/preferences.h"
 #include "core/values/secret.h"
+#include "core/values/secretrules.h"
 #include "ui/query/queryfield.h"
-#include "ui/tables/tableactions.h"
 #include "ui/tables/tablemodel.h"
 #include "ui/tables/tablequeryline.h"
 #include "ui/tables/tabletools.h"
@@ -18,41 +18,32 @@
 #include "ui/text/format.h"
 #include "ui/text/formatname.h"
 #include "ui/text/keytext.h"
+#include "ui/text/query/querysentences.h"
+#include "ui/text/storetext.h"
+#include "ui/values/exittext.h"
 #include "ui/values/secretbutton.h"
 #include "ui/values/valuereader.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/filterfield.h"
-#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/taborder.h"
-#include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
-#include "ui/workspace/sheet.h"
-#include "ui/workspace/sheetstack.h"
 #include "ui/workspace/stagedproblems.h"
 #include "ui/workspace/transferrequest.h"
 #include "ui/workspace/workspace.h"
 
-#include <QAction>
-#include <QApplication>
 #include <QFrame>
 #include <QHBoxLayout>
 #include <QHideEvent>
 #include <QItemSelectionModel>
 #include <QLabel>
-#include <QLineEdit>
-#include <QPointer>
-#include <QPushButton>
 #include <QShowEvent>
 #include <QSizePolicy>
 #include <QSplitter>
 #include <QStringList>
-#include <QTimer>
 
 #include <algorithm>
 #include <utility>
@@ -85,39 +76,37 @@ bool mayHaveSubfolders(KeySpace &keys, const QByteArray &prefix)
     return false;
 }
 
+/// Whether the editor of this cell would show a secret that the table masks.
+bool hasMaskedSecret(const TableModel &model, const QModelIndex &cell)
+{
+    const TableRow *const row = model.rowAt(cell);
+    const SecretRules *const secrets = row ? model.contents()->layout.rules.secrets().get() : nullptr;
+    if (!secrets)
+        return false;
+    const QByteArray text = cell.data(Qt::EditRole).toString().toUtf8();
+    return secrets->maskedField(row->entry.key, model.columns().value(cell.column()).path.join('.'), text) !=
+           text;
+}
+
 } // namespace
 
-TablePanel::TablePanel(KeySpace &keys, WriteTarget &target, ActionRegistry &registry, QWidget *parent)
-    : QWidget(parent)
-    , m_keys(keys)
+TablePanel::TablePanel(KeySpace &keys, QWidget *parent)
+    : RowPanel(keys, new TableModel(keys, nullptr), QStringLiteral("table"), parent)
     , m_table(keys)
-    , m_sheets(new SheetStack(QStringLiteral("table"), this))
-    , m_tools(new TableTools(m_table, keys.preferences(), this))
-    , m_line(new TableQueryLine(m_table, m_tools->filter(), this))
+    , m_tools(new TableTools(m_table, keys.preferences(), *m_filter, this))
+    , m_line(new TableQueryLine(m_table, *m_filter, this))
     , m_progress(new NoteLine(Glyph::Information, QStringLiteral("tableProgress"), this))
     , m_indexNote(new NoteLine(Glyph::GoTo, QStringLiteral("tableIndex"), this))
-    , m_staged(new NoteLine(Glyph::Changes, QStringLiteral("tableStaged"), this))
     , m_problems(new StagedProblems(keys, QStringLiteral("table"), this))
-    , m_model(new TableModel(keys, this))
-    , m_view(new TableView(*m_model, this))
-    , m_actions(new TableActions({keys, target, m_table, *m_model, *m_view, *m_sheets}, registry))
+    , m_model(qobject_cast<TableModel *>(m_view->model()))
     , m_name(new CutLabel(this))
     , m_format(plainLabel({}, this))
     , m_secret(new SecretButton(QStringLiteral("table"), this))
     , m_value(new ValueReader(this))
-    , m_noValue(makeSentences(QStringLiteral("tableNoValue"), this))
 {
     m_table.setPaused(true);
-    setFirstFocus(*this, m_view);
     buildLayout();
     connectParts();
-}
-
-/// The parts borrow m_table.
-TablePanel::~TablePanel()
-{
-    m_model->blockSignals(true);
-    delete m_sheets;
 }
 
 void TablePanel::buildLayout()
@@ -128,33 +117,27 @@ void TablePanel::buildLayout()
     halves->setCollapsible(0, false);
     halves->setSizes({3'000, 1'000});
     halves->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    framePage(*this, {.content = m_sheets});
-    m_sheets->setPage(newPane(
-        {.facts = m_line, .content = halves, .notes = {m_indexNote, m_progress, m_staged, m_problems}},
-        this));
+    m_preview->hide();
+    framePage(*this, {.facts = m_line,
+                      .content = halves,
+                      .notes = {m_message, m_indexNote, m_progress, m_staged, m_problems}});
 }
 
 QWidget *TablePanel::makePreview()
 {
     auto *const preview = new QWidget(this);
-    preview->setAutoFillBackground(true); // it looks the same without a value
-    preview->setBackgroundRole(QPalette::Base);
     auto *const head = new FrameRow(FrameRow::Kind::Section, preview);
-    QPushButton *const button = newActionButton(m_actions->open, this);
-    setButtonRole(*button, ButtonRole::Link);
     m_name->setObjectName(QStringLiteral("tableRowName"));
+    m_name->setFont(monospaceFont());
     head->parts().addWidget(m_name, 1);
     head->parts().addWidget(m_format);
     head->parts().addWidget(m_secret);
     connect(m_secret, &SecretButton::maskingChanged, this, &TablePanel::showValue);
-    head->parts().addWidget(button);
     m_value->setObjectName(QStringLiteral("tableValue"));
     m_value->setAccessibleName(tr("Row value"));
     m_value->setFrameShape(QFrame::NoFrame);
     m_value->setMinimumHeight(listRowHeight(fontMetrics()));
-    m_noValue->setAlignment(Qt::AlignCenter);
-    m_noValue->setForegroundRole(QPalette::PlaceholderText);
-    framePage(*preview, {.header = head, .content = m_value, .empty = m_noValue});
+    framePage(*preview, {.header = head, .content = m_value});
     connect(m_value, &CodeEditor::loaded, this, [this] {
         const DecodedValue &value = m_value->decoded().value;
         m_format->setText(value.layers.isEmpty() ? QString()
@@ -167,62 +150,39 @@ QWidget *TablePanel::makePreview()
 
 void TablePanel::connectParts()
 {
-    const auto focusRows = [this] { m_view->setFocus(Qt::OtherFocusReason); };
     connect(&m_table, &FolderTable::changed, this, &TablePanel::refresh);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &TablePanel::showCurrent);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TablePanel::showCurrent);
+    connect(m_view, &TableView::clickEnded, this, &TablePanel::showCurrent);
     // An edit is based on the row as the user saw it when the edit began.
-    connect(m_view, &TableView::editingChanged, &m_table,
+    connect(m_view, &TableView::editingChanged, this,
             [this](bool isEditing) { m_table.setPaused(isEditing || !isVisible()); });
-    for (const auto signal : {&FilterField::listRequested, &FilterField::left})
-        connect(&m_tools->filter(), signal, this, focusRows);
-    connect(&m_tools->filter(), &QueryField::queryChanged, this, [this] {
-        AppRules::setProblemsWanted(m_keys, this,
-                                    m_tools->filter().query().uses(QuerySubject::Kind::Problem));
+    connect(m_filter, &QueryField::queryChanged, this, [this] {
+        AppRules::setProblemsWanted(m_keys, this, m_filter->query().uses(QuerySubject::Kind::Problem));
     });
-    connect(&m_tools->filter(), &QLineEdit::returnPressed, this, focusRows);
     connect(m_line, &TableQueryLine::allKeysRequested, this, [this] {
         const QueryText query = queryForOtherPages(m_table.contents()->outcome.shownQuery());
         Workspace::lead(this, ToResults{query, m_keys.store().api()});
     });
-    connect(m_sheets, &SheetStack::sheetLeft, this, focusRows);
-    for (const auto signal : {&SheetStack::sheetShown, &SheetStack::sheetLeft})
-        connect(m_sheets, signal, m_actions, &TableActions::refresh);
-    connect(m_progress, &NoteLine::linkClicked, this, [this, focusRows] {
+    connect(m_progress, &NoteLine::linkClicked, this, [this] {
         focusRows();
         std::function<void()>{m_progressLink}();
     });
-    connect(&m_actions->stager(), &RowStager::indexesChanged, this, &TablePanel::sayIndexes);
+    connect(&m_stager, &RowStager::indexesChanged, this, &TablePanel::sayIndexes);
     connect(m_indexNote, &NoteLine::linkClicked, this, &TablePanel::followIndex);
-    connect(m_staged, &NoteLine::linkClicked, this,
-            [this] { Workspace::lead(this, ToStage{.api = m_keys.store().api()}); });
-    connect(m_actions->subfolders, &QAction::triggered, this, &TablePanel::includeSubfolders);
-    connect(m_actions->open, &QAction::triggered, this, [this] {
-        const TableRow &row = *m_model->rowAt(m_view->currentIndex());
-        const Entry *const ofCell = row.keyOfColumn(m_model->columns()[m_view->currentIndex().column()].path);
-        const Entry entry = ofCell ? *ofCell : row.entry;
-        emit entry.kind == Entry::Kind::Directory ? folderRequested(entry.key) : keyRequested(entry.key);
-    });
 }
 
 void TablePanel::open(const TableScope &scope)
 {
     if (scope.prefix == m_table.scope().prefix && scope.isSlot == m_table.scope().isSlot)
         return;
-    if (Sheet *const sheet = m_sheets->sheet()) {
-        const QPointer<QWidget> focus = QApplication::focusWidget();
-        sheet->putAside();
-        if (focus && focus->isVisible())
-            focus->setFocus();
-    } else if (m_sheets->message().severity() == Severity::Warning) {
-        m_sheets->message().dismiss();
-    }
+    m_message->dismiss();
     m_view->commitCell();
     m_awaited.clear();
     m_table.open(scope);
     m_problems->setPrefix(scope.prefix);
     if (scope.isSlot)
-        m_actions->stager().lookForIndexes();
+        m_stager.lookForIndexes();
 }
 
 void TablePanel::selectKeys(const QByteArrayList &keys)
@@ -245,15 +205,135 @@ void TablePanel::sortBy(const TableColumn &column, bool isDescending)
     m_table.setQuery({m_table.query().filter, column, isDescending});
 }
 
-void TablePanel::focusFilter()
+void TablePanel::sortByColumn(int column)
 {
-    m_tools->filter().setFocus(Qt::ShortcutFocusReason);
-    m_tools->filter().selectAll();
+    const TableQuery &query = m_table.query();
+    if (const TableColumn sorted = m_model->columns().value(column); sorted.kind != TableColumn::Kind::Expiry)
+        sortBy(sorted, sorted == query.sorted && !query.isDescending);
+    else
+        emit statusMessageRequested(tr("TTLs are only loaded for visible rows, so they cannot be sorted"));
 }
 
-int TablePanel::unstagedEditCount() const
+void TablePanel::openCell(const QModelIndex &cell)
 {
-    return m_actions->stager().editsUnderWay() + (m_view->hasEditedCell() ? 1 : 0);
+    const TableRow &row = *m_model->rowAt(cell);
+    const Entry *const ofCell = row.keyOfColumn(m_model->columns()[cell.column()].path);
+    const Entry entry = ofCell ? *ofCell : row.entry;
+    emit entry.kind == Entry::Kind::Directory ? folderRequested(entry.key) : keyRequested(entry.key);
+}
+
+QString TablePanel::whyNotEditable(const QModelIndex &cell) const
+{
+    if (!m_keys.store().features().changes)
+        return unchangeableText();
+    if (hasMaskedSecret(*m_model, cell))
+        return tr("This cell has a masked secret. Open the key, or choose Reveal Secrets.");
+    return RowPanel::whyNotEditable(cell);
+}
+
+RowStager::Edit TablePanel::editOfCell(const QModelIndex &cell, const QString &text) const
+{
+    return {.layout = m_model->contents()->layout,
+            .rows = {m_model->rowAt(cell)->entry},
+            .path = m_model->columns()[cell.column()].path,
+            .typed = text.toUtf8(),
+            .isText = m_model->kindOf(cell.column()) == Datum::Kind::Text};
+}
+
+QString TablePanel::addRows(RowStager::Edit &edit, const QModelIndex &, const std::vector<int> &places) const
+{
+    if (const QString why = whyRowsAreUnknown(); !why.isEmpty())
+        return tr("Nothing was staged. %1").arg(why);
+    const TableContents &table = *m_model->contents();
+    for (const int place : places) {
+        if (const TableRow &row = *table.rows[table.shown[place]]; !row.isFolder())
+            edit.rows.push_back(row.entry);
+    }
+    return {};
+}
+
+bool TablePanel::stageDeletionWithIndex()
+{
+    const auto isOfTable = [this](const TableIndex &one) {
+        return one.field && one.table == m_table.scope().prefix;
+    };
+    if (std::ranges::none_of(m_stager.indexes(), isOfTable))
+        return false;
+    stageForSelection({RowStager::Edit::Kind::Remove, m_model->contents()->layout}, m_view->selectedCell());
+    return true;
+}
+
+const TableRow *TablePanel::exampleRow() const
+{
+    const QModelIndex cell = m_view->selectedCell();
+    const TableRow *const row =
+        m_model->rowAt(cell.isValid() ? cell : m_model->index(m_model->rowCount() - 1, 0));
+    return row && !row->cells.empty() && !isAnySecret(row->entry.key, row->value()) ? row : nullptr;
+}
+
+QString TablePanel::whyRowsAreUnknown() const
+{
+    const FolderTable::Filtering filtering = m_table.filtering();
+    if (filtering == FolderTable::Filtering::Done)
+        return {};
+    return filtering == FolderTable::Filtering::Stopped ? tr("The filter was stopped.")
+                                                        : tr("The filter was still running.");
+}
+
+QString TablePanel::whyMatchesAreUnknown() const
+{
+    const Query shown = m_table.contents()->outcome.shownQuery();
+    if (!whyRowsAreUnknown().isEmpty() || !shown.mistake())
+        return whyRowsAreUnknown();
+    const Query typed(m_table.query().filter); // its places are those in the field
+    return tr("The filter is invalid. %1").arg(queryMistakeSentence(typed.mistake() ? typed : shown));
+}
+
+void TablePanel::copyRows(TableFormat format)
+{
+    const bool isSelected = m_view->selectionModel()->hasSelection();
+    if (const QString why = isSelected ? whyRowsAreUnknown() : whyMatchesAreUnknown(); !why.isEmpty())
+        return warn(tr("Nothing was copied. %1").arg(why));
+    inBackground(
+        this,
+        [table = m_model->contents(), places = placesToCopy(), format] {
+            const std::optional<TableText> written = tableText(*table, places, format);
+            return std::pair(written, written ? QString::fromUtf8(written->text) : QString());
+        },
+        [this](const auto &copied) {
+            const auto &[written, text] = copied;
+            if (!written)
+                return warn(tr("Nothing was copied. The rows exceed 64 MiB."));
+            if (written->rows == 0)
+                return warn(tr("Nothing was copied. Only the rows of keys can be copied."));
+            QString note = tr("%Ln row(s) copied", nullptr, written->rows);
+            if (written->formulas > 0)
+                note = tr("%1. An apostrophe keeps %Ln cell(s) from running as a formula", nullptr,
+                          written->formulas)
+                           .arg(note);
+            emit statusMessageRequested(copyValues(text, written->exit, note));
+        });
+}
+
+void TablePanel::copyCell()
+{
+    const QModelIndex cell = m_view->selectedCell();
+    const TableRow *const row = m_model->rowAt(cell);
+    const TableColumn column = m_model->columns().value(cell.column());
+    if (!row || column.kind != TableColumn::Kind::Field ||
+        (row->isFolder() && !row->keyOfColumn(column.path)))
+        return warn(tr("Select a value cell first."));
+    inBackground(
+        this,
+        [table = m_model->contents(), place = cell.row(), column] {
+            return cellText(*table, place, column.path);
+        },
+        [this](const TableText &copied) {
+            if (copied.rows == 0)
+                return warn(tr("Nothing was copied. This row has no such field."));
+            emit statusMessageRequested(
+                copyValues(QString::fromUtf8(copied.text), copied.exit, tr("Value copied")));
+        });
 }
 
 /// Transfer knows neither the table's names of keys nor its staged values. So it gets the very rows, where
@@ -267,10 +347,10 @@ bool TablePanel::exportMatches()
     if (!isVisible() || m_table.query().filter.isEmpty())
         return false;
     const auto refuse = [this](const QString &why) {
-        m_sheets->message().showMessage(Severity::Warning, tr("Nothing was exported. %1").arg(why));
+        warn(tr("Nothing was exported. %1").arg(why));
         return true;
     };
-    if (const QString why = m_actions->whyMatchesAreUnknown(); !why.isEmpty())
+    if (const QString why = whyMatchesAreUnknown(); !why.isEmpty())
         return refuse(why);
     if (query.kind() == Query::Kind::Empty) // only blanks
         return false;
@@ -301,15 +381,12 @@ bool TablePanel::exportMatches()
 void TablePanel::showEvent(QShowEvent *)
 {
     m_table.setPaused(false);
-    m_actions->refresh();
 }
 
 void TablePanel::hideEvent(QHideEvent *)
 {
     m_table.setPaused(true);
-    if (!m_sheets->sheet() && m_sheets->message().severity() == Severity::Warning)
-        m_sheets->message().dismiss();
-    QTimer::singleShot(0, m_actions, &TableActions::refresh); // the view is hidden after its parent
+    m_message->dismiss();
 }
 
 void TablePanel::refresh()
@@ -380,7 +457,7 @@ void TablePanel::sayIndexes()
 {
     QStringList sentences;
     bool isIndex = false;
-    for (const TableIndex &index : m_actions->stager().indexes()) {
+    for (const TableIndex &index : m_stager.indexes()) {
         const QString field = shortName(index.field.value_or(FieldPath()).join('.'));
         if (index.slot == m_table.scope().prefix) {
             isIndex = true;
@@ -403,13 +480,13 @@ void TablePanel::sayIndexes()
 
 void TablePanel::followIndex()
 {
-    const QList<TableIndex> indexes = m_actions->stager().indexes();
+    const QList<TableIndex> indexes = m_stager.indexes();
     const auto index = std::ranges::find(indexes, m_table.scope().prefix, &TableIndex::slot);
     const TableRow *const row = m_model->rowAt(m_view->currentIndex());
     if (index == indexes.end() || !row)
         return;
     const QByteArray key = index->table + row->value();
-    m_view->setFocus(Qt::OtherFocusReason);
+    focusRows();
     open(TableScope::ofSlot(index->table));
     m_awaited = {key};
     m_opensAwaited = true;
@@ -417,24 +494,18 @@ void TablePanel::followIndex()
 
 void TablePanel::showCurrent()
 {
-    m_actions->refresh();
     sayIndexes();
     const TableRow *const row = m_model->rowAt(m_view->selectedCell());
     const TableLayout &table = m_model->contents()->layout;
-    m_preview->setVisible(m_model->contents()->folders < qint64(m_model->contents()->rows.size()));
-    m_name->setFont(row ? monospaceFont() : font());
-    m_name->setForegroundRole(row ? QPalette::WindowText : QPalette::PlaceholderText);
-    m_name->setText(row ? table.nameOf(row->entry.key).left(400) : tr("Select a row to see its value."));
+    m_name->setText(row ? table.nameOf(row->entry.key).left(400) : QString());
     const auto previewed = row && !row->isFolder()
                                ? std::optional(std::pair(row->value(), table.encodingOf(row->entry.key)))
                                : std::nullopt;
-    m_value->setVisible(previewed.has_value());
-    m_noValue->setVisible(!previewed);
-    m_noValue->setText(row ? tr("Press Enter to see the keys in this folder.") : QString());
+    m_view->showFooter(*m_preview, previewed.has_value());
     const bool showsAll = m_table.isComplete() && m_model->contents()->query.filter.isEmpty();
     setTextWhileEmpty(*m_view, !showsAll ? QString()
-                               : m_actions->newRow->isEnabled()
-                                   ? tr("There are no keys here. Press Insert to add one.")
+                               : m_keys.store().features().changes
+                                   ? tr("There are no keys here. Press Ctrl+N to add one.")
                                    : tr("There are no keys here."));
     const QByteArray key = row ? row->entry.key : QByteArray();
     const bool isOtherKey = std::exchange(m_previewedKey, key) != key;

@@ -3,9 +3,9 @@
 
 #include "core/base/call.h"
 #include "core/tables/foldertable.h"
+#include "ui/tables/rowpanel.h"
 
 #include <QList>
-#include <QWidget>
 
 #include <functional>
 #include <optional>
@@ -16,30 +16,24 @@ class QShowEvent;
 
 namespace etcdscope {
 
-class ActionRegistry;
 class CutLabel;
-class NoteLine;
 class SecretButton;
-class SheetStack;
 class StagedProblems;
-class TableActions;
 class TableModel;
 class TableQueryLine;
 class TableTools;
-class TableView;
 class ValueReader;
-class WriteTarget;
 
-/// A folder or a slot as a table, with the value of the current row below. It reads only while it is visible.
-class TablePanel final : public QWidget
+/// A folder or a slot as a table, with the value of the selected row below. It reads only while it is
+/// visible.
+class TablePanel final : public RowPanel
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(TablePanel)
 
 public:
-    /// All are borrowed.
-    TablePanel(KeySpace &keys, WriteTarget &target, ActionRegistry &registry, QWidget *parent);
-    ~TablePanel() override;
+    /// `keys` is borrowed.
+    TablePanel(KeySpace &keys, QWidget *parent);
 
     /// The table that is open already stays as it is.
     void open(const TableScope &scope);
@@ -47,23 +41,25 @@ public:
     void sortBy(const TableColumn &column, bool isDescending);
     /// Selects the rows of these keys, as soon as the first one is read.
     void selectKeys(const QByteArrayList &keys);
-    void focusFilter();
-    /// The number of cell edits that are not staged yet.
-    [[nodiscard]] int unstagedEditCount() const;
+    void includeSubfolders(bool includes);
+    void sortByColumn(int column) override;
+    void copyRows(TableFormat format) override;
+    /// Copies the exact text of the current cell's field.
+    void copyCell();
+    /// In a typed table with an index, stages the deletion of the selected rows and of their rows in the
+    /// index. Returns false, and does nothing, in any other table.
+    [[nodiscard]] bool stageDeletionWithIndex();
+    /// The row whose value a new row begins with: the selected one, or else the last. Null if that has
+    /// secrets.
+    [[nodiscard]] const TableRow *exampleRow() const;
     /// Returns false if no filter runs.
     [[nodiscard]] bool stopFilter() { return m_table.stopFilter(); }
     /// Leads to the export of the rows that match the filter, or says why it cannot. Returns false and does
     /// nothing while the table is hidden or has no filter.
     [[nodiscard]] bool exportMatches();
     [[nodiscard]] const FolderTable &table() const { return m_table; }
-    [[nodiscard]] TableView &view() const { return *m_view; }
-    /// The owner places these.
+    /// The owner places this.
     [[nodiscard]] TableTools &tools() const { return *m_tools; }
-    [[nodiscard]] TableActions &rowActions() const { return *m_actions; }
-
-signals:
-    void keyRequested(const QByteArray &key);
-    void folderRequested(const QByteArray &prefix);
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -79,26 +75,28 @@ private:
     void showCurrent();
     void showValue();
     void followIndex();
-    void includeSubfolders(bool includes);
+    /// Returns a sentence if the rows are not those of the filter, because it runs or was stopped.
+    [[nodiscard]] QString whyRowsAreUnknown() const;
+    /// The same, or else the mistake of the filter.
+    [[nodiscard]] QString whyMatchesAreUnknown() const;
+    void openCell(const QModelIndex &cell) override;
+    [[nodiscard]] QString whyNotEditable(const QModelIndex &cell) const override;
+    [[nodiscard]] RowStager::Edit editOfCell(const QModelIndex &cell, const QString &text) const override;
+    [[nodiscard]] QString addRows(RowStager::Edit &edit, const QModelIndex &cell,
+                                  const std::vector<int> &places) const override;
 
-    KeySpace &m_keys;
     FolderTable m_table;
-    SheetStack *m_sheets;
     TableTools *m_tools;
     TableQueryLine *m_line;
     NoteLine *m_progress;
     NoteLine *m_indexNote;
-    NoteLine *m_staged;
     StagedProblems *m_problems;
     TableModel *m_model;
-    TableView *m_view;
-    TableActions *m_actions;
     QWidget *m_preview = nullptr;
     CutLabel *m_name;
     QLabel *m_format;
     SecretButton *m_secret;
     ValueReader *m_value;
-    QLabel *m_noValue; // in place of m_value
     QByteArray m_previewedKey;
     Call<void> m_covering;
     std::optional<std::pair<QByteArray, Encoding>> m_previewed;

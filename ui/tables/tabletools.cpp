@@ -16,25 +16,13 @@
 
 namespace etcdscope {
 
-TableTools::TableTools(FolderTable &table, Preferences &preferences, QWidget *parent)
+TableTools::TableTools(FolderTable &table, Preferences &preferences, QueryField &filter, QWidget *parent)
     : QWidget(parent)
     , m_table(table)
     , m_preferences(preferences)
-    , m_filter(new QueryField(this))
-    , m_format(new MenuButton(
-          QStringLiteral("tableFormat"), [this](QMenu &menu) { fillFormats(menu); }, parent))
-    , m_columns(new QMenu(tr("Columns"), this))
+    , m_filter(&filter)
 {
-    m_filter->setObjectName(QStringLiteral("tableFilter"));
-    m_filter->setAccessibleName(tr("Search rows"));
-    m_filter->setPlaceholderText(tr("Search rows"));
     m_filter->setToolTip(tr("Searches names and decoded values. Conditions such as “port > 5” work too."));
-    m_filter->setMinimumWidth(100);
-    m_format->setToolTip(tr("The format of the values, the type of the keys, and the columns"));
-    connect(m_columns, &QMenu::aboutToShow, this, [this] {
-        m_columns->clear();
-        fillColumns(*m_columns);
-    });
     QHBoxLayout *const search = newRow(this, 4);
     search->addWidget(m_filter, 1);
     search->addWidget(m_filter->makeSavedQueriesButton(preferences, this));
@@ -47,26 +35,8 @@ TableTools::TableTools(FolderTable &table, Preferences &preferences, QWidget *pa
     connect(&table, &FolderTable::changed, this, &TableTools::refresh);
 }
 
-QWidget &TableTools::choices() const
-{
-    return *m_format;
-}
-
-QAction *TableTools::columnsAction() const
-{
-    return m_columns->menuAction();
-}
-
 void TableTools::refresh()
 {
-    const TableLayout &layout = m_table.contents()->layout;
-    const QString values =
-        layout.encoding.isAutomatic() ? tr("Format") : formatName(encodingName(layout.encoding));
-    // The keys of a typed table are binary, so their type matters as much.
-    m_format->setWords(m_table.scope().isSlot
-                           ? QString(formatName(layout.keyType.name()) + QStringLiteral(" → ") +
-                                     (layout.encoding.isAutomatic() ? tr("Automatic") : values))
-                           : values);
     if (!m_filter->hasFocus() || m_table.contents()->rows.empty()) // the offers stay while the user types
         m_filter->setCatalog(m_table.contents()->catalog);
     if (m_filter->interpretedQuery().text().pattern.text != m_table.query().filter.pattern.text)
@@ -103,7 +73,6 @@ void TableTools::fillFormats(QMenu &menu)
                    [this, prefix, rule] { (new FormatDialog(m_preferences, prefix, rule, this))->open(); });
     menu.addSeparator();
     fillKeyTypes(*menu.addMenu(tr("Key Type")));
-    fillColumns(*menu.addMenu(tr("Columns")));
 }
 
 void TableTools::fillColumns(QMenu &menu)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <QMenu>
 #include <QWidget>
 
 class QMenu;
@@ -9,37 +8,31 @@ class QMenu;
 namespace etcdscope {
 
 class FolderTable;
-class MenuButton;
 class Preferences;
 class QueryField;
 
-/// The search field of a table, and its choices of key type, format and columns. The widget has the field.
-/// The page places it and choices().
+/// Connects the search field to a table, and has the choices of key type, format and columns. The widget
+/// takes the field.
 class TableTools final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(TableTools)
 
 public:
-    /// Both are borrowed.
-    TableTools(FolderTable &table, Preferences &preferences, QWidget *parent);
+    /// `table` and `preferences` are borrowed.
+    TableTools(FolderTable &table, Preferences &preferences, QueryField &filter, QWidget *parent);
 
-    [[nodiscard]] QueryField &filter() const { return *m_filter; }
-    /// The button that names the format. Its menu also has the key types and the columns.
-    [[nodiscard]] QWidget &choices() const;
-    [[nodiscard]] QAction *columnsAction() const;
+    void fillColumns(QMenu &menu);
+    /// The formats of the values, and the types of the keys.
+    void fillFormats(QMenu &menu);
 
 private:
     void refresh();
     void fillKeyTypes(QMenu &menu);
-    void fillFormats(QMenu &menu);
-    void fillColumns(QMenu &menu);
 
     FolderTable &m_table;
     Preferences &m_preferences;
     QueryField *m_filter;
-    MenuButton *m_format;
-    QMenu *m_columns;
 };
 
 } // namespace etcdscope

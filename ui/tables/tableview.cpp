@@ -9,7 +9,6 @@
 #include "ui/workspace/question.h"
 
 #include <QAbstractItemModel>
-#include <QAction>
 #include <QApplication>
 #include <QColor>
 #include <QEvent>
@@ -17,7 +16,6 @@
 #include <QFontMetrics>
 #include <QHeaderView>
 #include <QItemSelectionRange>
-#include <QKeyCombination>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QModelIndex>
@@ -40,12 +38,28 @@ namespace etcdscope {
 namespace {
 
 constexpr int cellPadding = 8;
-constexpr int maxNameLength = 80; // in characters; a longer name is cut
+constexpr int maxNameLength = 80; // in characters; a longer name is cut in a narrow table
 
 /// With the room for an icon, and without the padding.
 int widthOfName(const QString &name)
 {
-    return QFontMetrics(monospaceFont()).horizontalAdvance(name.left(maxNameLength)) + 20;
+    return QFontMetrics(monospaceFont()).horizontalAdvance(name) + 20;
+}
+
+/// Cuts the end of a name. If a neighbor would then read the same, it cuts what the two have in common.
+QString cutRowName(const QModelIndex &cell, const QFontMetrics &font, int width)
+{
+    const QString name = cell.data().toString();
+    const QString cut = font.elidedText(name, Qt::ElideRight, width);
+    qsizetype common = 0;
+    for (const int row : {cell.row() - 1, cell.row() + 1}) {
+        const QString other = cell.siblingAtRow(row).data().toString();
+        common = std::max(common, qsizetype(std::ranges::mismatch(name, other).in1 - name.begin()));
+    }
+    if (cut == name || common < cut.size() - 1)
+        return cut;
+    const qsizetype third = cut.size() / 3;
+    return font.elidedText(name.left(third) + u'…' + name.mid(common - third), Qt::ElideRight, width);
 }
 
 /// Whether `event` is about the shortcut of Save or of Stage.
@@ -122,7 +136,7 @@ public:
         painter->fillRect(option.rect, ground);
         const QRect area = textArea(option);
         option.icon.paint(painter, QRect(option.rect.left() + cellPadding, area.top(), 14, area.height()));
-        const QString text = QFontMetrics(option.font).elidedText(option.text, Qt::ElideRight, area.width());
+        const QString text = shownText(option);
         const QString searched = m_model.highlightedSearchText().trimmed();
         const bool isRemark = index.data(RowModel::remarkRole).toBool();
         if (const qsizetype at = text.indexOf(searched, 0, Qt::CaseInsensitive);
@@ -223,12 +237,20 @@ private:
         return area;
     }
 
+    [[nodiscard]] QString shownText(const QStyleOptionViewItem &option) const
+    {
+        const QFontMetrics font(option.font);
+        const int width = textArea(option).width();
+        return option.index.column() == 0 ? cutRowName(option.index, font, width)
+                                          : font.elidedText(option.text, Qt::ElideRight, width);
+    }
+
     /// Where these characters of the cell's text are painted.
     [[nodiscard]] QRect placeOf(const QStyleOptionViewItem &option, qsizetype begin, qsizetype end) const
     {
         const QFontMetrics metrics(option.font);
         const QRect area = textArea(option);
-        const QString text = metrics.elidedText(option.text, Qt::ElideRight, area.width());
+        const QString text = shownText(option);
         const QRect all = metrics.boundingRect(area, int(option.displayAlignment), text);
         return {all.left() + metrics.horizontalAdvance(text.left(begin)), all.top(),
                 metrics.horizontalAdvance(text.mid(begin, end - begin)), all.height()};
@@ -256,12 +278,12 @@ TableView::TableView(RowModel &model, QWidget *parent)
     connect(horizontalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update));
     ColumnPolicy::of(*this)->setScrollsHorizontally(true);
     connect(&model, &RowModel::modelAboutToBeReset, this, [this] {
-        // A row that is not selected must not become the target of commands when the table is refilled.
-        m_cellBeforeReset =
-            nameOf(hasFocus() || selectionModel()->hasSelection() ? currentIndex() : QModelIndex());
+        m_wasSelected = selectionModel()->hasSelection();
+        m_cellBeforeReset = nameOf(currentIndex());
     });
     connect(&model, &RowModel::modelReset, this, [this] {
         measureColumns();
+        widenForNames();
         restoreCurrentCell();
         tick();
     });
@@ -278,6 +300,8 @@ TableView::TableView(RowModel &model, QWidget *parent)
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &TableView::widenForNames);
     connect(&model, &RowModel::rowsInserted, this, &TableView::widenForNames, Qt::QueuedConnection);
     connect(&model, &RowModel::layoutChanged, this, &TableView::widenForNames, Qt::QueuedConnection);
+    m_click.setSingleShot(true);
+    connect(&m_click, &QTimer::timeout, this, &TableView::clickEnded);
     auto *const clock = new QTimer(this);
     connect(clock, &QTimer::timeout, this, &TableView::tick);
     clock->start(1'000);
@@ -338,6 +362,11 @@ void TableView::reopenCell(const QString &refusedText)
         reopen();
 }
 
+void TableView::showFooter(QWidget &footer, bool isWanted) const
+{
+    footer.setVisible(isWanted && (!footer.isHidden() || !m_click.isActive()));
+}
+
 TableView::CellName TableView::nameOf(const QModelIndex &cell) const
 {
     return {m_model.keyAt(cell.row()),
@@ -348,11 +377,15 @@ TableView::CellName TableView::nameOf(const QModelIndex &cell) const
 void TableView::restoreCurrentCell()
 {
     const int row = m_model.rowOfKey(m_cellBeforeReset.key);
+    QModelIndex current = m_model.index(std::max(row, hasFocus() ? 0 : -1), 0);
     for (int column = 0; row >= 0 && column < m_model.columnCount(); ++column) {
         if (const QModelIndex cell = m_model.index(row, column); nameOf(cell) == m_cellBeforeReset)
-            return setCurrentIndex(cell);
+            current = cell;
     }
-    setCurrentIndex(m_model.index(std::max(row, hasFocus() ? 0 : -1), 0));
+    // Only the user selects, or a row that they have not chosen would become the target of commands.
+    selectionModel()->setCurrentIndex(current, QItemSelectionModel::NoUpdate);
+    if (row >= 0 && m_wasSelected)
+        setCurrentIndex(current);
 }
 
 /// Times run down, and the counts of subfolders change.
@@ -403,6 +436,8 @@ void TableView::widenForNames()
          row < m_model.rowCount() && rowViewportPosition(row) < viewport()->height(); ++row)
         digits = std::max(
             digits, policy.digitsIn(widthOfName(m_model.index(row, 0).data().toString()) + 2 * cellPadding));
+    digits = std::min(
+        digits, policy.digitsIn(std::max(viewport()->width(), widthOfName(QString(maxNameLength, u'0')))));
     if (digits > m_nameRule.min) {
         m_nameRule.min = digits;
         policy.setRule(0, m_nameRule);
@@ -423,16 +458,27 @@ QByteArray TableView::linkAt(const QPoint &place) const
 /// A click with a modifier only selects.
 bool TableView::viewportEvent(QEvent *event)
 {
+    // A double click may have opened another folder, whose row under the pointer must not be selected.
+    if (event->type() == QEvent::MouseMove && m_isDoubleClicking &&
+        static_cast<QMouseEvent *>(event)->buttons())
+        return true;
+    if (event->type() == QEvent::MouseButtonDblClick)
+        m_isDoubleClicking = true;
     if (event->type() == QEvent::MouseMove || event->type() == QEvent::MouseButtonPress ||
         event->type() == QEvent::MouseButtonRelease) {
         const auto &mouse = *static_cast<QMouseEvent *>(event);
         const QByteArray link =
             mouse.modifiers() == Qt::NoModifier ? linkAt(mouse.position().toPoint()) : QByteArray();
         link.isEmpty() ? viewport()->unsetCursor() : viewport()->setCursor(Qt::PointingHandCursor);
-        if (event->type() == QEvent::MouseButtonPress)
+        if (event->type() == QEvent::MouseButtonPress) {
             m_pressed = link;
-        else if (mouse.button() == Qt::LeftButton && std::exchange(m_pressed, {}) == link && !link.isEmpty())
+            m_isDoubleClicking = false;
+            if (mouse.position().y() > viewport()->height() / 2)
+                m_click.start(QApplication::doubleClickInterval());
+        } else if (mouse.button() == Qt::LeftButton && std::exchange(m_pressed, {}) == link &&
+                   !link.isEmpty()) {
             emit linkClicked(link);
+        }
     }
     return RowTable::viewportEvent(event);
 }
@@ -446,11 +492,9 @@ void TableView::resizeEvent(QResizeEvent *event)
 
 void TableView::focusInEvent(QFocusEvent *event)
 {
-    if (!currentIndex().isValid() && event->reason() != Qt::MouseFocusReason)
-        setCurrentIndex(m_model.index(0, 0));
-    else if (event->reason() == Qt::TabFocusReason && !selectionModel()->hasSelection())
-        selectRow(currentIndex().row());
     RowTable::focusInEvent(event);
+    if (event->reason() == Qt::TabFocusReason && !selectionModel()->hasSelection())
+        selectRow(currentIndex().row());
 }
 
 /// For a screen reader, QTableView would make an index of every selected cell.
@@ -459,19 +503,24 @@ void TableView::selectionChanged(const QItemSelection &, const QItemSelection &)
     viewport()->update();
 }
 
-bool TableView::event(QEvent *event)
+/// Keys that are ignored here reach the commands on keys, as F2 on a name does.
+void TableView::keyPressEvent(QKeyEvent *event)
 {
-    if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress)
-        return RowTable::event(event);
-    const auto &key = *static_cast<QKeyEvent *>(event);
-    QAction *const action =
-        m_bound.value(QKeyCombination(key.modifiers() & ~Qt::KeypadModifier, Qt::Key(key.key())));
-    if (!action)
-        return RowTable::event(event);
-    event->accept();
-    if (event->type() == QEvent::KeyPress && state() != EditingState)
-        action->isEnabled() ? action->trigger() : emit refused(action);
-    return true;
+    const QModelIndex cell = currentIndex();
+    const Qt::KeyboardModifiers modifiers = event->modifiers() & ~Qt::KeypadModifier;
+    const bool isSelected = selectionModel()->hasSelection();
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
+        if (cell.isValid() && state() != EditingState)
+            emit modifiers == Qt::ControlModifier ? linkRequested() : openRequested(cell);
+    } else if (event->key() == Qt::Key_F2 && !modifiers && cell.column() > 0) {
+        emit editRequested();
+    } else if (event->key() == Qt::Key_Down && !modifiers && cell.isValid() && !isSelected) {
+        setCurrentIndex(cell);
+    } else if (event == QKeySequence::Copy) {
+        event->ignore();
+    } else {
+        RowTable::keyPressEvent(event);
+    }
 }
 
 } // namespace etcdscope

@@ -5,14 +5,12 @@
 #include "ui/widgets/rowtable.h"
 
 #include <QItemSelection>
-#include <QKeySequence>
 #include <QList>
-#include <QMap>
 #include <QWidget>
 
+#include <QTimer>
 #include <vector>
 
-class QAction;
 class QEvent;
 class QFocusEvent;
 class QResizeEvent;
@@ -37,8 +35,6 @@ public:
     /// The current cell if its row is selected, or else that column of the first selected row. Invalid if no
     /// row is selected.
     [[nodiscard]] QModelIndex selectedCell() const;
-    /// Makes a key trigger an action here, whatever it is the shortcut of elsewhere. `action` is borrowed.
-    void bindKey(const QKeySequence &key, QAction *action) { m_bound[key] = action; }
     /// Whether the editor of a cell is open and its text was changed.
     [[nodiscard]] bool hasEditedCell() const;
     /// Ends the editing of a cell as Enter does. Does nothing if no editor is open.
@@ -46,18 +42,23 @@ public:
     /// Opens the editor of the last edited cell again, with `refusedText`. Does nothing if the user has left
     /// that cell, or has entered other text since.
     void reopenCell(const QString &refusedText);
+    /// Shows or hides a part below the rows. A hidden part waits for clickEnded() if it could cover the row
+    /// between the two clicks of a double click.
+    void showFooter(QWidget &footer, bool isWanted) const;
 
 signals:
     /// The editor of a cell was opened or closed.
     void editingChanged(bool isEditing);
     /// The text in the open editor has changed.
     void cellTextChanged(const QModelIndex &cell, const QString &text);
-    /// The key of an action was pressed that is not available.
-    void refused(QAction *action);
+    void openRequested(const QModelIndex &cell); ///< by Enter
+    void linkRequested();                        ///< by Ctrl+Enter
+    void editRequested();                        ///< by F2, except on a name
+    void clickEnded();
     void linkClicked(const QByteArray &target);
 
 protected:
-    bool event(QEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
     bool viewportEvent(QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void focusInEvent(QFocusEvent *event) override;
@@ -81,7 +82,9 @@ private:
     [[nodiscard]] QByteArray linkAt(const QPoint &place) const;
 
     RowModel &m_model;
-    QMap<QKeySequence, QAction *> m_bound;
+    QTimer m_click; // runs while a click near the bottom can become a double click
+    bool m_isDoubleClicking = false;
+    bool m_wasSelected = false; // m_cellBeforeReset
     ColumnRule m_nameRule;
     CellName m_cellBeforeReset;
     QByteArray m_pressed; // the target of the link under the mouse button

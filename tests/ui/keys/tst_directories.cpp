@@ -588,7 +588,7 @@ void TestDirectories::aHiddenDirectoryIsDeletedFromItsPage()
     f->type(QStringLiteral("/_locks/job/"));
     f->press(Qt::Key_Return);
     QTRY_VERIFY(f->isShown("directoryPage"));
-    f->click("directoryDelete");
+    f->find<QAction>("keys.delete")->trigger();
     QTRY_VERIFY(f->find<QPushButton>("bulkDeleteConfirm")->isEnabled());
     f->click("bulkDeleteConfirm");
     QTRY_VERIFY(!f->store->entry("/_locks/job/00000000000000000009"));

@@ -37,7 +37,7 @@ private slots:
     void escapeKeepsANewKeyAndSaysSo();
     void aKeptNewKeyOffersTheNameThatWasAskedFor();
     void cancelAsksBeforeANewKeyIsLost();
-    void tabLeadsFromTheNameToTheValue();
+    void tabFollowsTheLayout();
     void controlSCreatesANewKey();
     void newKeyHereBeginsWithTheDirectory();
     void deletingAsksWithTheSafeButtonAndCompares();
@@ -244,12 +244,15 @@ void TestKeyCreation::cancelAsksBeforeANewKeyIsLost()
     QCOMPARE(f->find<QLineEdit>("newKeyName")->text(), QStringLiteral("/half"));
 }
 
-void TestKeyCreation::tabLeadsFromTheNameToTheValue()
+void TestKeyCreation::tabFollowsTheLayout()
 {
     f->press(Qt::Key_N, Qt::ControlModifier);
     f->type(QStringLiteral("/tab"));
     f->press(Qt::Key_Tab);
-    QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("newKeyValueText"));
+    f->type(QStringLiteral("10m"));
+    QCOMPARE(f->find<QWidget>("newKeyTimeToLive")->property("currentText").toString(), QStringLiteral("10m"));
+    f->press(Qt::Key_Tab);
+    QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("newKeyLease"));
 }
 
 void TestKeyCreation::controlSCreatesANewKey()

@@ -154,7 +154,7 @@ private slots:
         open();
         QVERIFY(goTo("/registry/deployments/shop/") && w->select("tableRows", "web30|2/3|0|2|30h|"));
         QVERIFY(headings("tableRows").startsWith(u"Key|Ready|Up-to-date|Available|Age|Size"_s));
-        QVERIFY(w->click("tableFormat") && w->pick("Up-to-date") && w->select("tableRows", "web9|2/3|2|9h|"));
+        QVERIFY(w->click("folderMore") && w->pick("Up-to-date") && w->select("tableRows", "web9|2/3|2|9h|"));
 
         QVERIFY(w->type("keyFilter", "spec.replicas = 3"));
         QTest::keyClick(w->window.focusWidget(), Qt::Key_Return);

@@ -89,8 +89,8 @@ private slots:
     void everySlipIsNamed_data()
     {
         QTest::addColumn<QByteArray>("writePath");
-        for (const char *name : {"editor", "newKey", "newRow", "replace", "importFile", "importFolder",
-                                 "copy", "paste", "differences", "stage", "transaction"})
+        for (const char *name : {"editor", "newKey", "replace", "importFile", "importFolder", "copy", "paste",
+                                 "differences", "stage", "transaction"})
             QTest::newRow(name) << QByteArray(name);
     }
 
@@ -100,7 +100,6 @@ private slots:
         const QHash<QByteArray, void (TestWritePaths::*)()> paths{
             {"editor", &TestWritePaths::inEditor},
             {"newKey", &TestWritePaths::inNewKey},
-            {"newRow", &TestWritePaths::inNewRow},
             {"replace", &TestWritePaths::inReplace},
             {"importFile", &TestWritePaths::inFileImport},
             {"importFolder", &TestWritePaths::inFolderImport},
@@ -261,17 +260,6 @@ private:
                     });
             };
             QVERIFY2(QTest::qWaitFor(isNamed, 30'000), slip.folder.constData());
-        }
-    }
-
-    void inNewRow()
-    {
-        for (const Slip &slip : allSlips()) {
-            QVERIFY(goTo("/app/" + slip.folder + '/'));
-            ETCDSCOPE_SOON(!w->part("tableProblems") && w->lists("tableRows", "b" + slip.extension + '|'));
-            QVERIFY(w->trigger("table.new") && w->type("rowKey0", "new" + slip.extension) &&
-                    enter("rowValueText", slip.bad()) && w->confirm("row"));
-            QVERIFY2(names("tableProblems", slip, slip.key("new")), slip.folder.constData());
         }
     }
 

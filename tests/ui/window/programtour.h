@@ -379,10 +379,10 @@ protected:
     {
         // These show something although their texts do not end with "…".
         static const QByteArrayList showing{
-            "keys.history",          "keys.travel",        "keys.table",      "keys.typedTables",
-            "changes.transaction",   "cluster.showMember", "cluster.metrics", "maintenance.alarms",
-            "maintenance.downgrade", "help.palette",       "help.shortcuts",  "help.about",
-            "help.manual",           "table.new",          "keys.allHistory", "keys.changesSince"};
+            "keys.history",          "keys.travel",        "keys.table",       "keys.typedTables",
+            "changes.transaction",   "cluster.showMember", "cluster.metrics",  "maintenance.alarms",
+            "maintenance.downgrade", "help.palette",       "help.shortcuts",   "help.about",
+            "help.manual",           "keys.allHistory",    "keys.changesSince"};
         prepare();
         settle();
         const auto actions = m_run->window->actions().actions();

@@ -38,7 +38,7 @@ private slots:
             "ManifestView MeasureSheet NamespacePage PlanView UsageBar UsageBreakdown "
             "MemberPage MemberSheet ResolvePage NewKeyPage PermissionSheet PlanSheet ProfileForm "
             "PutBackSheet "
-            "RenameSheet ReviewPage RevokeSheet RowSheet RunPage RunSheet SaveSheet SecretDialog "
+            "RenameSheet ReviewPage RevokeSheet RunPage RunSheet SaveSheet SecretDialog "
             "ShortcutDialog StartPage TestDialog TimeTravelPage TlsGroup TransactionPage "
             "FolderHistoryPage SummaryView WatchSheet SettingsDialog ManualDialog ReportDialog TunnelGroup";
         QByteArrayList missed = wanted.split(' ');

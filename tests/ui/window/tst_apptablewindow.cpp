@@ -53,6 +53,8 @@ private slots:
         ETCDSCOPE_SOON(has("|25|") && w->says("appFacts", "0 problems"));
         QVERIFY(editCell(0, 4, "stuff"));
         ETCDSCOPE_SOON(w->says("appStagedProblems", "stuff") && w->says("appFacts", "1 problem"));
+        QVERIFY(QTest::qWaitForWindowActive(&w->window));
+        rows()->setFocus();
         QTest::keyClick(rows(), Qt::Key_Z, Qt::ControlModifier);
         ETCDSCOPE_SOON(has("|staff|"));
         QVERIFY(apply());
@@ -122,7 +124,7 @@ private slots:
         ETCDSCOPE_SOON(names() == "a" && w->says("appFacts", "Routers: 1 of 4"));
         QVERIFY(w->type("appFilter", "ADMIN.test"));
         ETCDSCOPE_SOON(names() == "admin");
-        QTest::keyClick(rows(), Qt::Key_C, Qt::ControlModifier);
+        QVERIFY(w->trigger("table.copy"));
         ETCDSCOPE_SOON(QApplication::clipboard()->text().startsWith(u"admin\tHost(`admin.test`)\tadmin-svc"));
 
         ctl("put traefik/http/services/api-svc/loadBalancer/servers/0/url http://ann:hunter22@api.test");

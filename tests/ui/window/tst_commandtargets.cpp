@@ -275,7 +275,7 @@ private slots:
     {
         showPage("leases");
         QGuiApplication::clipboard()->clear();
-        QVERIFY(chooseInMenu(action("keys.paste")));
+        action("keys.paste")->trigger();
         QCOMPARE(page(), "leases");
     }
 

@@ -15,6 +15,7 @@
 
 #include <QDialog>
 #include <QJsonArray>
+#include <QRegularExpression>
 #include <QSet>
 
 using namespace etcdscope;
@@ -26,6 +27,8 @@ using namespace Qt::StringLiterals;
 /// Each key has a word of its own in its name and its value. The judge reads the words of the rows that are
 /// painted as selected. No other word may turn up in what the command shows, copies, stages or watches, and
 /// etcdctl must find no other key changed. Hidden pages have selected rows and an edit with the word "decoy".
+///
+/// On the rows of a table, each command on keys must also have the same result as on those rows in the tree.
 ///
 /// With the seed 0, each command takes one of the three ways in each situation, in turn. Any other seed tries
 /// all three.
@@ -307,7 +310,7 @@ class TestEveryCommand : public QObject, TargetFixture
         return hasRun;
     }
 
-    [[nodiscard]] static QList<Way> waysOf(const QAction *command, int turn)
+    [[nodiscard]] static QList<Way> waysOf(const QAction *command, int turn, bool prefersShortcut)
     {
         QList<Way> ways{Way::Palette};
         if (isInMenuBar(command))
@@ -315,6 +318,8 @@ class TestEveryCommand : public QObject, TargetFixture
         // Ctrl+W goes on to close the connection.
         if (!command->shortcut().isEmpty() && ActionRegistry::sectionOf(command) != MenuSection::CloseKey)
             ways += Way::Shortcut;
+        if (runSeed() == 0 && prefersShortcut && ways.contains(Way::Shortcut))
+            return {Way::Shortcut};
         return runSeed() == 0 ? QList{ways[(turn + testSeed(0)) % ways.size()]} : ways;
     }
 
@@ -342,6 +347,30 @@ class TestEveryCommand : public QObject, TargetFixture
             waitForIdle();
         }
         return wordsIn(changed);
+    }
+
+    /// Records the result of a command in the tree, and returns how that in a table differs from it.
+    [[nodiscard]] QByteArray compareWithTree(const QAction *command, const Situation &situation,
+                                             QStringList result)
+    {
+        const KeyCommand *const onKeys = keyCommandOf(command);
+        // Only a click in the tree opens the key in the editor.
+        if (!onKeys || !onKeys->id.startsWith("keys.") || onKeys->takes == KeyCommand::Takes::Nothing ||
+            onKeys->takes == KeyCommand::Takes::OpenKey)
+            return {};
+        result.removeIf([](const QString &text) { return text.startsWith(u"open "); });
+        result.replaceInStrings(QRegularExpression(uR"(\d+)"_s), u"0"_s); // revisions and ports
+        result.sort();
+        const QByteArray name = onKeys->id + situation.rows.join();
+        const QByteArray text = result.join(u'|').toUtf8();
+        if (QByteArray(situation.list) == "keyTree")
+            m_resultsInTree[name] = text;
+        if (QByteArray(situation.list) != "tableRows" || !m_resultsInTree.contains(name))
+            return {};
+        ++m_comparisons;
+        return m_resultsInTree[name] == text
+                   ? QByteArray()
+                   : "it gives “" + text + "”, but in the tree “" + m_resultsInTree[name] + "”";
     }
 
     /// Returns what is wrong with the command in this situation; empty if nothing is.
@@ -372,6 +401,7 @@ class TestEveryCommand : public QObject, TargetFixture
                 return "it has written " + joined(written) + " for " + joined(painted);
             m_writes += !written.isEmpty();
             meant += written;
+            added += u"writes %1"_s.arg(written.isEmpty() ? u"nothing"_s : u"its keys"_s);
         } else if (isOwn && hasRun && id != "changes.apply") {
             meant += compareWithCluster();
         }
@@ -399,12 +429,14 @@ class TestEveryCommand : public QObject, TargetFixture
             return "it takes only " + joined(meant) + " of " + joined(painted);
         if (hasRun && naming.contains(id) && meant != painted)
             return "it names " + joined(meant) + " for " + joined(painted);
-        return {};
+        return compareWithTree(command, situation, added << (hasRun ? u"has run"_s : u"has not run"_s));
     }
 
     QByteArrayList m_leases;
     QStringList m_stored;
     int m_writes = 0;
+    QHash<QByteArray, QByteArray> m_resultsInTree; // by command and rows
+    int m_comparisons = 0;
 
 private slots:
     void initTestCase()
@@ -439,6 +471,7 @@ private slots:
         QByteArrayList findings;
         int turn = number;
         int runs = 0;
+        const bool isInTable = QByteArray(situation.list) == "tableRows";
         for (QAction *const command : pageCommands()) {
             const QByteArray id = ActionRegistry::idOf(command);
             const KeyCommand *const onKeys = keyCommandOf(command);
@@ -450,11 +483,18 @@ private slots:
             window().actions().prepareListing();
             if (!command->isEnabled() && ActionRegistry::reasonOf(command).isEmpty())
                 findings += id + ": it is off without a reason";
+            if (!command->isEnabled()) {
+                const QByteArray wrong =
+                    compareWithTree(command, situation, {ActionRegistry::reasonOf(command)});
+                if (!wrong.isEmpty())
+                    findings += id + ": " + wrong;
+            }
             if (command->isEnabled() && hasTarget && isHidden && !onKeys)
                 findings += id + ": it is on while its page is hidden";
             // A command without a target does the same everywhere, so the suite spreads those over the pages.
             const bool isDue = ++turn % 7 == 0 || hasTarget || runSeed() != 0;
-            for (const Way way : command->isEnabled() && isDue ? waysOf(command, turn) : QList<Way>()) {
+            for (const Way way :
+                 command->isEnabled() && isDue ? waysOf(command, turn, isInTable) : QList<Way>()) {
                 const bool wasChecked = command->isChecked();
                 if (const QByteArray wrong = judge(command, way, situation); !wrong.isEmpty())
                     findings +=
@@ -470,7 +510,11 @@ private slots:
         QCOMPARE(storedKeys(), m_stored);
     }
 
-    void cleanupTestCase() { qInfo("%d commands have written, each only the painted keys", m_writes); }
+    void cleanupTestCase()
+    {
+        qInfo("%d commands have written, each only the painted keys", m_writes);
+        qInfo("%d results in a table were compared with the tree", m_comparisons);
+    }
 };
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestEveryCommand, QApplication)

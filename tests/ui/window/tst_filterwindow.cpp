@@ -250,8 +250,7 @@ private slots:
         QVERIFY(goTo("/f/") && finds("", "a"));
         w->part("folderPage")->setFixedWidth(400);
         QVERIFY(finds("@size > 0", "a"));
-        ETCDSCOPE_SOON(w->part("tableFilter")->width() >= 100 && w->part("keyTabs") &&
-                       w->part("tableFormat"));
+        ETCDSCOPE_SOON(w->part("tableFilter")->width() >= 100 && w->part("keyTabs") && w->part("folderMore"));
     }
 
     void aSlowFilterOfATableCanBeStopped()

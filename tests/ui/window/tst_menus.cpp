@@ -181,11 +181,10 @@ private slots:
                  u"Reload | Show Values in List · Columns ▸ · Collapse All | "
                  u"Word Wrap · Show Whitespace · Folding ▸ | Zoom ▸ | Reveal Secrets · Secret Patterns… | "
                  u"Requests · Theme ▸"_s);
-        QCOMPARE(
-            entriesOf(menuOfBar(MainMenu::Key)),
-            u"New Key… | Save… · Stage · Stage All · Discard Edit | "
-            u"Copy Key · Copy Value · Copy As ▸ · Cut · Paste | "
-            u"Rename… · Duplicate… · Set TTL… · Favorite | History · Watch · Compare With… · More ▸ | Delete…"_s);
+        QCOMPARE(entriesOf(menuOfBar(MainMenu::Key)),
+                 u"New Key… | Save… · Stage · Stage All · Discard Edit | "
+                 u"Copy Key · Copy Value · Copy As ▸ | "
+                 u"Rename… · Duplicate… · Set TTL… | History · Watch · More ▸ | Delete…"_s);
         const QString cluster = u"Read-Only · Sign In As… | "
                                 u"Save Snapshot… · Save Report… · Compact… · Defragment… · Alarms | "
                                 u"Add Member… · Update Endpoints | Transaction…"_s;
@@ -335,17 +334,28 @@ private slots:
     {
         open();
         QVERIFY(goTo("/app/one") && w->click("keyMore") && popup());
-        QCOMPARE(
-            entriesOf(*popup()),
-            u"Open in Tab · Open in External Editor · New Key Here… | "
-            u"Copy Key · Copy Value · Copy As ▸ · Cut · Paste | "
-            u"Rename… · Duplicate… · Set TTL… · Favorite | History · Watch · Compare With… · More ▸ | Delete…"_s);
+        QCOMPARE(entriesOf(*popup()),
+                 u"Open in Tab · Open in External Editor · New Key Here… | "
+                 u"Copy Key · Copy Value · Copy As ▸ · Cut · Paste | "
+                 u"Rename… · Duplicate… · Set TTL… | History · Watch · More ▸ | Delete…"_s);
         const QString entries = entriesOf(*popup(), true);
         closePopup();
         QCOMPARE(contextMenuOf(w->part("keyTree")), entries);
         QVERIFY(goTo("/app/") && w->select("tableRows", "two"));
-        const QString ofRow = contextMenuOf(w->part("tableRows"));
-        QVERIFY2(ofRow.startsWith(u"Table (") && ofRow.endsWith(u") | "_s + entries), qPrintable(ofRow));
+        // Two submenus also have what needs columns.
+        QString ofRow = contextMenuOf(w->part("tableRows"));
+        QVERIFY(ofRow.contains(u" · Rows (Copy Rows · "));
+        ofRow.remove(QRegularExpression(uR"( · Rows \([^)]*\)|Edit Cell · Sort by This Column · )"_s));
+        QCOMPARE(ofRow, entries);
+
+        QVERIFY(w->click("folderMore") && popup());
+        QCOMPARE(entriesOf(*popup()),
+                 u"New Key Here… | Copy Key · Copy As ▸ · Cut · Paste | Rename… · Duplicate… | "
+                 u"History · Watch · More ▸ | Delete… | Columns ▸ · Include Subfolders · Format ▸"_s);
+        for (const QMenu *const submenu : popup()->findChildren<QMenu *>(Qt::FindDirectChildrenOnly))
+            QVERIFY2(std::ranges::count(submenu->actions(), false, &QAction::isSeparator) <= 15,
+                     qPrintable(entriesOf(*submenu)));
+        closePopup();
     }
 
     void aResultHasTheMenuOfTheTree()
@@ -366,7 +376,7 @@ private slots:
         QCOMPARE(QGuiApplication::clipboard()->text(), u"/app/two"_s);
         QVERIFY(pickForTableRow("one", "Copy &Value"));
         ETCDSCOPE_SOON(QGuiApplication::clipboard()->text() == u"first");
-        QVERIFY(pickForTableRow("one", "&Favorite"));
+        QVERIFY(pickForTableRow("one", "Favorite"));
         QCOMPARE(keys().preferences().favourites(), QByteArrayList{"/app/one"});
         QVERIFY(pickForTableRow("two", "History"));
         ETCDSCOPE_SOON(w->part("keyHistoryPage"));

@@ -34,17 +34,74 @@ private slots:
             QSKIP("the other writers are not installed, see ./dev");
     }
 
-    void theFooterActsOnTheSelectedRowsOrOnTheFolder()
+    void theFooterComesWithTheSelection()
     {
         for (const char *command : {"put /f/a 1", "put /f/b 2", "put /f/c 3", "put /other 4"})
             ctl(command);
         open();
-        QVERIFY(goTo("/f/") && w->says("folderBarScope", "Whole folder"));
-        QVERIFY(w->type("tableFilter", "b") && w->says("folderBarScope", "1 result"));
-        QVERIFY(!w->part("folderBarDelete")->isEnabled()); // it would delete the other keys too
-        QVERIFY(w->click("folderBarSelectAll") && w->says("folderBarScope", "1 selected"));
+        QVERIFY(goTo("/f/") && w->type("tableFilter", "b"));
+        ETCDSCOPE_SOON(names() == "b");
+        QVERIFY(!w->part("folderBar") && !w->part("tableValue"));
+        press(Qt::Key_Down);
+        QVERIFY(w->says("folderBarScope", "1 selected") && w->has("tableValue"));
         QVERIFY(w->click("folderBarDelete") && w->click("bulkDeleteConfirm"));
         ETCDSCOPE_SOON(all() == "/f/a 1 /f/c 3 /other 4");
+    }
+
+    void enteringAFolderSelectsNothing()
+    {
+        for (const char *command : {"put /f/a 1", "put /f/in/sub/b 2", "put /f/in/c 3"})
+            ctl(command);
+        open();
+        QVERIFY(QTest::qWaitForWindowActive(&w->window) && goTo("/f/") && w->select("tableRows", "a|1|"));
+        rows()->setFocus();
+        press(Qt::Key_C, Qt::ControlModifier);
+        QCOMPARE(QGuiApplication::clipboard()->text(), u"/f/a"_s);
+        const QPoint place = rows()->visualRect(rows()->model()->index(0, 0)).center();
+        QTest::mouseClick(rows()->viewport(), Qt::LeftButton, {}, place);
+        QTest::mouseDClick(rows()->viewport(), Qt::LeftButton, {}, place);
+        ETCDSCOPE_SOON(names() == "sub/ c" && rows()->hasFocus());
+        QVERIFY(!rows()->selectionModel()->hasSelection());
+        press(Qt::Key_Delete);
+        QVERIFY(!w->part("bulkDeleteConfirm"));
+        press(Qt::Key_V, Qt::ControlModifier);
+        QVERIFY(w->says("renameName", "/f/in/a") && w->confirm("rename"));
+        ETCDSCOPE_SOON(all() == "/f/a 1 /f/in/a 1 /f/in/c 3 /f/in/sub/b 2");
+    }
+
+    void f2RenamesOnTheNameAndEditsElsewhere()
+    {
+        QVERIFY(openCellWith("7"));
+        press(Qt::Key_Escape);
+        press(Qt::Key_F2);
+        QVERIFY(w->part("tableCell"));
+        press(Qt::Key_Escape);
+        press(Qt::Key_Left);
+        press(Qt::Key_F2);
+        QVERIFY(w->says("renameName", "/f/a"));
+    }
+
+    void aNewTypedKeyIsNotLost()
+    {
+        QVERIFY(python("etcd.put(struct.pack('>HQ', 1, 300) + b'a', cbor2.dumps({'n': 1}))"));
+        open();
+        QVERIFY(w->trigger("keys.typedTables") && w->select("tableRows", "300, a|1|"));
+        QVERIFY(w->trigger("keys.new") && w->has("newKeyName") && keys().drafts().newKey().isEmpty());
+        QVERIFY(w->type("newKeyName", "7, x, y"));
+        QCOMPARE(keys().drafts().newKey().name, uR"(\x00\x01\x00\x00\x00\x00\x00\x00\x00\x07x, y)"_s);
+        QVERIFY(!w->window.close() && w->says("unsavedText", "1 unsaved edit") && w->click("unsaved.keep"));
+        QVERIFY(w->click("newKeyStage"));
+        ETCDSCOPE_SOON(has("7, x, y|1|"));
+    }
+
+    void cellsShowWhatIsStored()
+    {
+        QVERIFY(python("etcd.put('/f/plain', 'x'); etcd.put('/f/y.yaml', 'a: 1\\nb: [2]\\n')\n"
+                       "for n in '12': etcd.put('/f/n%s/conf.yaml' % n, 'c: 3\\nd: 4\\n')"));
+        open();
+        QVERIFY(goTo("/f/"));
+        ETCDSCOPE_SOON(has("y.yaml||a: 1") && has("n1/|c: 3"));
+        QCOMPARE(rows()->model()->index(0, 2).data().toString(), QString());
     }
 
     /// As txaioetcd's documented example: MapUuidCbor in slot 1 and MapOidPickle in slot 2. Slot 3 is an
@@ -63,7 +120,7 @@ private slots:
         open();
         QVERIFY(w->trigger("keys.typedTables"));
         ETCDSCOPE_SOON(has("2f000000-0000-4000-8000-000000000000|ada|36|") &&
-                       w->says("tableFormat", "CBOR") &&
+                       w->says("folderFacts", "UUID → CBOR") &&
                        w->says("tableIndex", "Slot 3 is an index by “name”"));
         QVERIFY(editCell("|ada|", 1, "bob"));
         ETCDSCOPE_SOON(w->says("tableMessage", "for another row") && w->says("tableCell", "bob"));
@@ -71,17 +128,17 @@ private slots:
         QVERIFY(editCell("|ada|", 1, "eva") && editCell("|eva|", 1, "eve") && editCell("|eve|", 2, "300") &&
                 w->select("tableRows", "|eve|300|"));
         QVERIFY(w->select("tableRows", "|bob|"));
-        QVERIFY(w->trigger("table.delete"));
+        QVERIFY(w->trigger("keys.delete"));
         ETCDSCOPE_SOON(has("to delete"));
-        QVERIFY(w->trigger("table.new") && w->type("rowKey0", "2f03"));
-        QVERIFY(!w->part("rowConfirm")->isEnabled());
-        QVERIFY(w->type("rowKey0", "2F030000-0000-4000-8000-000000000000") &&
-                w->type("rowValueReader", R"({"name": "fay", "age": -1})") && w->confirm("row"));
+        QVERIFY(w->trigger("keys.new") && w->type("newKeyName", "2f03"));
+        QVERIFY(!w->part("newKeyStage")->isEnabled());
+        QVERIFY(w->type("newKeyName", "2F030000-0000-4000-8000-000000000000") &&
+                w->type("newKeyValueReader", R"({"name": "fay", "age": -1})") && stageNewKey());
         QVERIFY(w->click("folderSlot") && w->pick("Slot 2") && editCell("47|dee|1|", 2, "2") &&
                 w->select("tableRows", "47|dee|2|"));
-        QVERIFY(w->trigger("table.new") && w->type("rowKey0", "47") && w->click("rowConfirm"));
-        ETCDSCOPE_SOON(w->says("tableMessage", "exists already"));
-        QVERIFY(w->type("rowKey0", "48") && w->confirm("row") && apply());
+        QVERIFY(w->trigger("keys.new") && w->type("newKeyName", "47") && w->click("newKeyStage"));
+        ETCDSCOPE_SOON(w->says("newKeyMessage", "exists already"));
+        QVERIFY(w->type("newKeyName", "48") && stageNewKey() && apply());
         QVERIFY(python(program + "assert {m.key: v for v, m in etcd.get_all()} == tables({0: ('eve', 300), "
                                  "2: ('cy', 50), 3: ('fay', -1)}, {47: ('dee', 2), 48: ('dee', 2)})"));
 
@@ -110,9 +167,8 @@ private slots:
             QVERIFY2(w->click("folderSlot") && w->pick(("Slot " + QByteArray::number(++slot)).constData()) &&
                          w->select("tableRows", row),
                      row);
-        QVERIFY(w->trigger("keys.typedTables") && w->select("tableRows", "1, 2|") &&
-                w->click("tableFormat") && w->pick("UUID", "Key Type") && w->click("tableFormat") &&
-                w->pick("CBOR"));
+        QVERIFY(w->trigger("keys.typedTables") && w->select("tableRows", "1, 2|") && w->click("folderMore") &&
+                w->pick("UUID", "Key Type") && w->click("folderMore") && w->pick("CBOR"));
         open();
         keys().preferences().keepIn(file, false);
         QVERIFY(w->trigger("keys.typedTables") &&
@@ -497,6 +553,16 @@ private slots:
 private:
     [[nodiscard]] QTableView *rows() const { return w->part<QTableView>("tableRows"); }
     [[nodiscard]] bool has(const QByteArray &text) const { return w->lists("tableRows", text); }
+
+    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) const
+    {
+        QTest::keyClick(w->window.focusWidget(), key, modifiers);
+    }
+
+    [[nodiscard]] bool stageNewKey() const
+    {
+        return w->click("newKeyStage") && w->lists("tableRows", "|new|");
+    }
 
     [[nodiscard]] QByteArray names() const
     {

@@ -223,9 +223,6 @@ private:
         QStringList way;
         for (const QWidget *const stop : std::as_const(reached))
             way += stop->objectName();
-        // From the name of a new key Tab jumps to its value on purpose.
-        if (way.contains(u"newKeyName"))
-            reached += goRound(window, Qt::Key_Backtab);
         for (QWidget *const widget : controls) {
             if (widget && widget->isVisible() && widget->isEnabled() && isControl(*widget) &&
                 !reached.contains(widget) && !hasOtherWay(*widget, reached))

@@ -88,12 +88,8 @@ void ResultBar::setWriteRefusal(const QString &refusal)
 
 QString ResultBar::refusalOf(ResultAction action) const
 {
-    if (m_scope.isEmptyFolder && (action == ResultAction::Export || action == ResultAction::CopyTo))
-        return tr("There are no keys here.");
-    if (!m_actions.isEmpty()) {
-        const bool isMeant = m_scope.refusal.isEmpty() || action == ResultAction::Export;
-        return isMeant ? ActionRegistry::reasonOf(m_actions[action]) : m_scope.refusal;
-    }
+    if (!m_actions.isEmpty())
+        return ActionRegistry::reasonOf(m_actions[action]);
     if (action == ResultAction::Watch && m_source == Source::Snapshot)
         return tr("A snapshot cannot be watched.");
     if (action == ResultAction::Delete && !m_writeRefusal.isEmpty())
@@ -137,8 +133,6 @@ QString ResultBar::scopeTitle() const
 {
     if (m_scope.isSelection)
         return tr("%1 selected").arg(formatNumber(m_scope.count.value_or(0)));
-    if (!m_actions.isEmpty() && m_scope.query.isEmpty())
-        return tr("Whole folder");
     if (m_scope.hasUnloaded)
         return tr("All results, loaded or not");
     if (m_scope.count.value_or(0) == 0)
@@ -175,7 +169,7 @@ void ResultBar::fillMoreMenu(QMenu &menu)
 void ResultBar::updateButtons()
 {
     m_label->setText(scopeTitle());
-    m_selectAll->setVisible(m_scope.isSelection || (!m_actions.isEmpty() && !m_scope.refusal.isEmpty()));
+    m_selectAll->setVisible(m_scope.isSelection);
     for (const auto &[action, button] : std::as_const(m_buttons)) {
         const QString refusal = refusalOf(action);
         button->setEnabled(refusal.isEmpty());

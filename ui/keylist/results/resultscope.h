@@ -26,7 +26,6 @@ struct ResultScope
     std::optional<qint64> count = {};
     bool isSelection = false;   ///< the scope is the selected rows, not all results
     bool hasUnloaded = false;   ///< the scope includes keys that are not loaded or listed
-    bool isEmptyFolder = false; ///< there is nothing to export or copy
     QString refusal = {};       ///< why no action is possible now; empty = actions work
 
     bool operator==(const ResultScope &) const = default;

@@ -13,6 +13,7 @@
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/keys/parts/keytabs.h"
+#include "ui/tables/tablepanel.h"
 #include "ui/text/format.h"
 #include "ui/text/storetext.h"
 #include "ui/workspace/writetarget.h"
@@ -26,12 +27,18 @@ namespace etcdscope {
 
 namespace {
 
-void startNewKeyHere(const KeyContext &context, bool isDirectory)
+/// With `resumes`, a key that the user has begun keeps its name.
+void startNewKeyHere(const KeyContext &context, bool isDirectory, bool resumes = false)
 {
+    const TablePanel *const typed = context.typedTable();
     const QByteArray &name = context.target.bytes;
-    context.navigator.startNewKey(
-        context.target.isDirectory() ? name : name.first(name.lastIndexOf(context.separator()) + 1),
-        isDirectory);
+    const QByteArray folder = typed ? typed->table().scope().prefix
+                              : context.target.isDirectory()
+                                  ? name
+                                  : name.first(name.lastIndexOf(context.separator()) + 1);
+    context.navigator.startNewKey(resumes ? QByteArray() : folder, isDirectory);
+    if (NewKeyPage *const form = context.panel.shownForm(); form && typed)
+        form->useTypedTable(typed->table().contents()->layout, typed->exampleRow());
 }
 
 /// Brings the open key's page to the front, since the list, a sheet or a form may cover it.
@@ -43,6 +50,9 @@ KeyPage &turnToKey(const KeyContext &context)
 
 void startDelete(const KeyContext &context)
 {
+    if (context.source == CommandTarget::Source::Table && context.typedTable() &&
+        context.typedTable()->stageDeletionWithIndex())
+        return;
     const SelectedKeys &selected = context.selection;
     KeyPanel &panel = context.navigator.turnToPanel();
     if (selected.only.isKey() && !panel.writeTarget().asksToType(1))
@@ -121,6 +131,7 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
          .section = MenuSection::OpenKey,
          .places = {KeyMenu},
          .takes = Takes::OneRow,
+         .isListed = isNoFolder,
          .whyNot = needsOneKey,
          .run =
              [](const KeyContext &c) {
@@ -136,24 +147,21 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
          .places = {MenuBar, EmptySpaceMenu, NewKey},
          .takes = Takes::Rows,
          .run =
-             [](const KeyContext &c) {
-                 c.keys().drafts().newKey().isEmpty() ? startNewKeyHere(c, false)
-                                                      : c.navigator.startNewKey({});
-             }},
+             [](const KeyContext &c) { startNewKeyHere(c, false, !c.keys().drafts().newKey().isEmpty()); }},
         {.id = "keys.newHere",
          .text = tr("New Key &Here…"),
          .effect = Effect::Writes,
          .section = MenuSection::NewKey,
-         .places = {KeyMenu, NewKeyHere},
+         .places = {KeyMenu},
          .takes = Takes::OneRow,
-         .whyNot = needsRow,
+         .whyNot = [](const KeyContext &c) { return c.typedTable() ? QString() : needsRow(c); },
          .run = [](const KeyContext &c) { startNewKeyHere(c, false); }},
         {.id = "keys.newDirectory",
          .text = tr("New D&irectory…"),
          .effect = Effect::Writes,
          .section = MenuSection::NewKey,
-         .places = features.explicitDirectories ? QList{MenuBar, KeyMenu, EmptySpaceMenu, NewDirectory}
-                                                : QList{NewDirectory},
+         .places =
+             features.explicitDirectories ? QList{KeyMenuUnderMore, EmptySpaceMenu} : QList<CommandPlace>(),
          .takes = Takes::Rows,
          .whyNot =
              [](const KeyContext &c) {
@@ -250,12 +258,12 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
                 {.id = "keys.keepLeaseAlive", .text = tr("Keep Lease Alive"), .terms = tr("keep alive")}),
         onLease(ToLease::Task::Revoke, {.id = "keys.revokeLease", .text = tr("Revoke Lease…")}),
         {.id = "keys.favourite",
-         .text = tr("&Favorite"),
+         .text = tr("Favorite"),
          .terms = tr("Favourite"),
          .icon = Glyph::Star,
          .shortcut = Qt::CTRL | Qt::Key_D,
-         .section = MenuSection::ChangeKey,
-         .places = {MenuBar, KeyMenu, FolderMenu, Favorite},
+         .section = MenuSection::MoreViews,
+         .places = {MenuBar, KeyMenu, Favorite},
          .takes = Takes::OneRow,
          .staysOnPage = true,
          .toggle = Toggle::Off,

@@ -98,7 +98,7 @@ QList<KeyCommand> KeyCommands::inspectCommands()
          .icon = Glyph::History,
          .shortcut = systemkeys::history,
          .section = MenuSection::InspectKey,
-         .places = {MenuBar, KeyMenu, FolderMenu, History},
+         .places = {MenuBar, KeyMenu, History},
          .takes = Takes::OneRow,
          .whyNot = [](const KeyContext &c) { return c.target.isStaged ? needsStoredRow(c) : needsRow(c); },
          .run =
@@ -143,11 +143,12 @@ QList<KeyCommand> KeyCommands::inspectCommands()
          .staysOnPage = true,
          .whyNot =
              [](const KeyContext &c) {
-                 return c.folder().isEmpty() ? tr("Select a folder first.") : needsPast(c);
+                 return c.target.isDirectory() ? needsPast(c) : tr("Select a folder first.");
              },
          .run =
              [](const KeyContext &c) {
-                 c.navigateTo(ToFolderHistory{.folder = c.folder(), .view = ToFolderHistory::View::Summary});
+                 c.navigateTo(
+                     ToFolderHistory{.folder = c.target.bytes, .view = ToFolderHistory::View::Summary});
              }},
         extendToSearchResults(ResultAction::Watch, {.id = "keys.watch",
                                                     .text = tr("&Watch"),
@@ -160,9 +161,9 @@ QList<KeyCommand> KeyCommands::inspectCommands()
                                                     .run = startWatch}),
         {.id = "keys.compare",
          .text = tr("Compare With…"),
-         .section = MenuSection::InspectKey,
          .places = {MenuBar, KeyMenu},
          .takes = Takes::Rows,
+         .isListed = isNoFolder,
          .whyNot = needsStoredKey,
          .run = startComparison},
         {.id = "keys.table",

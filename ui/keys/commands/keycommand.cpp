@@ -12,7 +12,7 @@ namespace etcdscope {
 QList<KeyCommand> KeyCommands::all(const StoreFeatures &features)
 {
     return findCommands() + viewCommands(features) + editCommands(features) + copyCommands(features) +
-           inspectCommands() + transferCommands() + tabCommands();
+           inspectCommands() + tableCommands() + transferCommands() + tabCommands();
 }
 
 QString KeyCommands::needsRow(const KeyContext &context)
@@ -40,6 +40,11 @@ QString KeyCommands::needsStoredKey(const KeyContext &context)
 QString KeyCommands::needsEditor(const KeyContext &context)
 {
     return context.page.refusals().read;
+}
+
+bool KeyCommands::isNoFolder(const KeyContext &context)
+{
+    return !context.target.isDirectory() || context.hasSeveral;
 }
 
 QList<KeyCommand> KeyCommands::withDefaults(QList<KeyCommand> commands, MenuSection section, Effect effect)
@@ -86,6 +91,7 @@ KeyCommand KeyCommands::openKeyFirst(KeyCommand command)
         QObject::connect(&context.key, &OpenKey::opened, waiting, runIfRead);
         runIfRead();
     };
+    command.isListed = isNoFolder;
     command.whyNot = [mustOpen, otherwise = command.whyNot](const KeyContext &context) {
         if (mustOpen(context))
             return context.target.isGoing ? needsStoredRow(context) : QString();

@@ -84,6 +84,7 @@ private:
     static QList<KeyCommand> editCommands(const StoreFeatures &features);
     static QList<KeyCommand> copyCommands(const StoreFeatures &features);
     static QList<KeyCommand> inspectCommands();
+    static QList<KeyCommand> tableCommands();
     static QList<KeyCommand> transferCommands();
     static QList<KeyCommand> tabCommands();
 
@@ -94,6 +95,8 @@ private:
     /// Like needsStoredRow(), but refuses a single folder.
     static QString needsStoredKey(const KeyContext &context);
     static QString needsEditor(const KeyContext &context);
+    /// A value of KeyCommand::isListed, for a command that never applies to one folder.
+    static bool isNoFolder(const KeyContext &context);
 
     /// Returns `commands`, with `section` and `effect` filled in where a command has not set them.
     static QList<KeyCommand> withDefaults(QList<KeyCommand> commands, MenuSection section,

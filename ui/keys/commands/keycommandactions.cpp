@@ -66,7 +66,7 @@ KeyCommandActions::KeyCommandActions(QWidget &view, QWidget &lists, const StoreF
             command.scope == KeyCommand::Scope::Lists ? &lists : &view,
             {.id = command.id,
              .text = command.text,
-             .group = KeyCommands::tr("Keys"),
+             .group = command.id.startsWith("table.") ? KeyCommands::tr("Table") : KeyCommands::tr("Keys"),
              .effect = command.effect,
              .shortcuts = command.shortcut.isEmpty() ? QList<QKeySequence>() : QList{command.shortcut},
              .context = command.scope == KeyCommand::Scope::Window ? Qt::WidgetShortcut
@@ -197,17 +197,25 @@ void KeyCommandActions::fillKeyMenu(QMenu &menu) const
         return;
     const KeyContext context = m_context->forChecking();
     QList<MenuEntry> entries;
+    QList<QAction *> ofRows;
     const auto addIfListed = [&](const Item &item) {
         const KeyCommand &command = item.command;
         const bool isUnderMore = command.places.contains(CommandPlace::KeyMenuUnderMore);
-        if (!isUnderMore && !command.places.contains(CommandPlace::KeyMenu))
+        if (!ActionRegistry::isApplicable(item.action) || (command.isListed && !command.isListed(context)))
             return;
-        if (ActionRegistry::isApplicable(item.action) && (!command.isListed || command.isListed(context)))
+        if (command.places.contains(CommandPlace::RowsMenu))
+            ofRows += item.action;
+        else if (isUnderMore || command.places.contains(CommandPlace::KeyMenu))
             entries += MenuEntry{item.action, isUnderMore ? MenuSection::MoreKeys : command.section};
     };
     std::ranges::for_each(m_items, addIfListed);
     std::ranges::for_each(m_pageItems, addIfListed);
+    auto *const rows = new QMenu(KeyCommands::tr("Rows"));
+    rows->addActions(ofRows);
+    if (!ofRows.isEmpty())
+        entries += MenuEntry{rows->menuAction(), MenuSection::CopyKeyAs};
     fillMenuWithEntries(menu, entries);
+    rows->setParent(&menu, rows->windowFlags()); // only now, because filling deletes the menu's submenus
 }
 
 QMenu *KeyCommandActions::makeKeyMenu(QWidget *parent) const

@@ -6,8 +6,10 @@
 #include "core/session/link.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keylist/keybrowser.h"
+#include "ui/keys/parts/folderpage.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
+#include "ui/tables/tablepanel.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/workspace/tablocation.h"
 #include "ui/workspace/workspace.h"
@@ -66,11 +68,20 @@ bool KeyContext::isOpenKey() const
            !panel.shownForm();
 }
 
-QByteArray KeyContext::folder() const
+RowPanel *KeyContext::table() const
 {
-    if (target.isDirectory())
-        return target.bytes;
-    return source == CommandTarget::Source::Table ? navigator.location().name : QByteArray();
+    const bool isShown = panel.hasFolderPage() && navigator.tab().shows(panel.folderPage());
+    return isShown ? &panel.folderPage().shownPanel() : nullptr;
+}
+
+TablePanel *KeyContext::keyTable() const
+{
+    return qobject_cast<TablePanel *>(table());
+}
+
+TablePanel *KeyContext::typedTable() const
+{
+    return keyTable() && keyTable()->table().scope().isSlot ? keyTable() : nullptr;
 }
 
 bool KeyContext::targetsResults(ResultAction action) const

@@ -26,7 +26,9 @@ class Link;
 class OpenKey;
 class OpenTabs;
 class ReplaceLauncher;
+class RowPanel;
 class Session;
+class TablePanel;
 
 /// The target of a command, and the objects of the view that the command may use. A context is valid for one
 /// call, so a command must not keep it.
@@ -73,8 +75,11 @@ struct KeyContext
     [[nodiscard]] bool isOpenKey() const;
     /// The selected rows; no more than `limit`. Only for KeyCommand::run.
     [[nodiscard]] QList<KeyTarget> rows(int limit = CommandTarget::maxRows) const;
-    /// The target if that is a folder, or else the folder whose table has the target; empty otherwise.
-    [[nodiscard]] QByteArray folder() const;
+    /// The table on the screen, or null. keyTable() is also null for the table of an app, and typedTable()
+    /// for that of any folder.
+    [[nodiscard]] RowPanel *table() const;
+    [[nodiscard]] TablePanel *keyTable() const;
+    [[nodiscard]] TablePanel *typedTable() const;
     [[nodiscard]] bool targetsResults(ResultAction action) const;
     /// Brings the Keys page to the front, if another page is shown, and goes to the target there.
     void showTargetOnKeysPage() const;

@@ -55,21 +55,21 @@ QList<KeyCommand> KeyCommands::transferCommands()
          .places = {MenuBar, ListMenu},
          .staysOnPage = true,
          .run = [](const KeyContext &c) { startTransfer(c, Kind::Import); }},
-        extendToSearchResults(
-            ResultAction::Export,
-            {.id = "keys.export",
-             .text = tr("E&xport…"),
-             .icon = Glyph::Download,
-             .effect = Effect::Reads,
-             .section = MenuSection::Transfer,
-             .places = {MenuBar, KeyMenuUnderMore, ListMenu, FolderMenu, CommandPlace::Export},
-             .takes = Takes::Rows,
-             .staysOnPage = true,
-             .run =
-                 [](const KeyContext &c) {
-                     if (c.source == CommandTarget::Source::Table || !c.panel.exportTableMatches())
-                         startTransfer(c, Kind::Export);
-                 }}),
+        extendToSearchResults(ResultAction::Export,
+                              {.id = "keys.export",
+                               .text = tr("E&xport…"),
+                               .icon = Glyph::Download,
+                               .effect = Effect::Reads,
+                               .section = MenuSection::Transfer,
+                               .places = {MenuBar, KeyMenuUnderMore, ListMenu, CommandPlace::Export},
+                               .takes = Takes::Rows,
+                               .staysOnPage = true,
+                               .run =
+                                   [](const KeyContext &c) {
+                                       if (c.source == CommandTarget::Source::Table ||
+                                           !c.panel.exportTableMatches())
+                                           startTransfer(c, Kind::Export);
+                                   }}),
         extendToSearchResults(ResultAction::CopyTo,
                               {.id = "keys.copyTo",
                                .text = tr("Copy To…"),

@@ -3,7 +3,6 @@
 
 #include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
-#include "ui/keyeditor/commandplaces.h"
 #include "ui/keyeditor/keyfacts.h"
 #include "ui/keyeditor/remark.h"
 #include "ui/keyeditor/timetolivepanel.h"
@@ -11,40 +10,24 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/itempage.h"
 
-#include <QAction>
 #include <QPushButton>
 
 namespace etcdscope {
 
-DirectoryPage::DirectoryPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget &target,
-                             QWidget *parent)
+DirectoryPage::DirectoryPage(KeySpace &keys, WriteTarget &target, QWidget *parent)
     : QWidget(parent)
     , m_keys(keys)
     , m_facts(new KeyFacts(keys, this))
     , m_timeToLive(new TimeToLivePanel(keys, target, parent)) // this row is too low for the popover
     , m_message(new MessageBar(parent))
     , m_contents(new Remark(QStringLiteral("directoryContents"), parent))
-    , m_buttons(new QWidget(parent))
 {
     setObjectName(QStringLiteral("directoryPage"));
     m_message->setObjectName(QStringLiteral("directoryMessage"));
-    const auto buttonAt = [&](CommandPlace place, const char *name) {
-        QPushButton *const button = newActionButton(actions.actionAt(place), this);
-        button->setObjectName(QLatin1String(name));
-        return button;
-    };
-    QPushButton *const newKey = buttonAt(CommandPlace::NewKeyHere, "directoryNewKey");
-    setButtonRole(*newKey, ButtonRole::Main);
-    QHBoxLayout *const buttons = newRow(m_buttons, styleSpacing);
-    buttons->addWidget(buttonAt(CommandPlace::Delete, "directoryDelete"));
-    buttons->addWidget(buttonAt(CommandPlace::NewDirectory, "directoryNewDirectory"));
-    buttons->addWidget(newKey);
     QHBoxLayout *const row = newRow(this, styleSpacing);
     row->addWidget(m_facts->label(), 1);
     row->addWidget(m_timeToLive);

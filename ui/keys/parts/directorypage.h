@@ -11,7 +11,6 @@
 
 namespace etcdscope {
 
-class CommandPlaces;
 class KeyFacts;
 class KeySpace;
 class MessageBar;
@@ -19,8 +18,8 @@ class Remark;
 class TimeToLivePanel;
 class WriteTarget;
 
-/// What a directory that exists by itself adds to the page of a folder: its index, its TTL, and what can be
-/// made in it. The widget is a part of the row of facts. The page places buttons() and notices().
+/// What a directory that exists by itself adds to the page of a folder: its index and its TTL. The widget is
+/// a part of the row of facts. The page places notices().
 class DirectoryPage final : public QWidget
 {
     Q_OBJECT
@@ -28,14 +27,13 @@ class DirectoryPage final : public QWidget
 
 public:
     /// All are borrowed and outlive this.
-    DirectoryPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget &target, QWidget *parent);
+    DirectoryPage(KeySpace &keys, WriteTarget &target, QWidget *parent);
 
     void showDirectory(const KeyTarget &directory);
     /// Something has changed in the key space; does nothing for another directory.
     void updateDirectory(const KeyTarget &directory);
     /// Something else is shown now.
     void leave();
-    [[nodiscard]] QWidget &buttons() const { return *m_buttons; }
     [[nodiscard]] QList<MessageBar *> notices() const;
 
 private:
@@ -55,7 +53,6 @@ private:
     TimeToLivePanel *m_timeToLive;
     MessageBar *m_message;
     Remark *m_contents;
-    QWidget *m_buttons;
 };
 
 } // namespace etcdscope

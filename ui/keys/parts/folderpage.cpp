@@ -12,14 +12,15 @@
 #include "ui/query/queryfield.h"
 #include "ui/tables/apppanel.h"
 #include "ui/tables/rowmodel.h"
-#include "ui/tables/tableactions.h"
 #include "ui/tables/tablepanel.h"
 #include "ui/tables/tabletools.h"
 #include "ui/tables/tableview.h"
 #include "ui/text/format.h"
+#include "ui/text/formatname.h"
 #include "ui/text/revisiontext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/plaintext.h"
@@ -34,10 +35,9 @@
 #include <QButtonGroup>
 #include <QHBoxLayout>
 #include <QKeyEvent>
+#include <QShortcut>
 #include <QSpinBox>
 #include <QToolButton>
-
-#include <utility>
 
 namespace etcdscope {
 
@@ -45,7 +45,8 @@ FolderPage::FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget
                        ActionRegistry &registry, QAction *recognizeApps, QWidget *parent)
     : QWidget(parent)
     , m_keys(keys)
-    , m_head(new FrameRow(FrameRow::Kind::Head, this))
+    , m_actions(actions)
+    , m_head(newLocationRow(actions, this))
     , m_title(new KeyLabel(this))
     , m_slot(new MenuButton(
           QStringLiteral("folderSlot"), [this](QMenu &menu) { fillSlots(menu); }, this))
@@ -54,30 +55,26 @@ FolderPage::FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget
                                       .text = tr("Detect App in Folder"),
                                       .group = tr("Keys"),
                                       .effect = ActionRegistry::Effect::Reads}))
+    , m_recognizeApps(recognizeApps)
     , m_bar(new ResultBar(
           keys.store().features().changes ? ResultBar::Source::Cluster : ResultBar::Source::Snapshot, this))
-    , m_footer(new FrameRow(FrameRow::Kind::Actions, this))
     , m_facts(new FactsLabel(this))
-    , m_table(new TablePanel(keys, target, registry, this))
+    , m_table(new TablePanel(keys, this))
     , m_app(new AppPanel(keys, false, this))
 {
     setObjectName(QStringLiteral("folderPage"));
     setFirstFocus(*this, m_table);
     setProperty(FilterField::takesFindProperty, true); // see KeyPanel::focusTableFilter()
     if (keys.store().features().explicitDirectories)
-        m_directory = new DirectoryPage(keys, actions, target, this);
-    buildLayout(actions, recognizeApps);
+        m_directory = new DirectoryPage(keys, target, this);
+    buildLayout();
     connect(&m_table->table(), &FolderTable::changed, this, &FolderPage::refresh);
-    for (const TableView *const view : {&m_table->view(), &m_app->view()}) {
-        connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
-                &FolderPage::selectionChanged);
-        connect(view->model(), &QAbstractItemModel::modelReset, this, &FolderPage::selectionChanged,
-                Qt::QueuedConnection);
-    }
-    connect(this, &FolderPage::selectionChanged, this, &FolderPage::updateFooter);
+    connectRows(*m_table);
+    connectRows(*m_app);
+    connect(this, &FolderPage::selectionChanged, this, &FolderPage::applySelection);
     connect(m_bar, &ResultBar::selectAllRequested, this, [this] {
-        shownTable().setFocus(Qt::OtherFocusReason);
-        shownTable().selectAll();
+        shownPanel().view().setFocus(Qt::OtherFocusReason);
+        shownPanel().view().selectAll();
     });
     connect(m_app, &AppPanel::titleChanged, this, &FolderPage::chooseView);
     connect(m_views, &QButtonGroup::idClicked, this, [this](int id) {
@@ -95,68 +92,85 @@ FolderPage::FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget
     });
 }
 
-void FolderPage::buildLayout(const CommandPlaces &actions, QAction *recognizeApps)
+void FolderPage::connectRows(const RowPanel &panel)
 {
-    const TableActions &rows = m_table->rowActions();
-    m_newRow = newHeadButton(rows.newRow, this);
-    m_newRow->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    m_tableMenu =
-        newMoreButton(QStringLiteral("folderMore"), tr("Table actions"),
-                      rows.all() + QList{m_table->tools().columnsAction()} +
-                          actions.actionsAt(CommandPlace::FolderMenu) + QList{m_recognize, recognizeApps},
-                      this);
-    m_directoryMenu = actions.makeMenuButton(this);
-    connect(&rows, &TableActions::menuOpening, this, [&actions](QMenu &menu) { actions.fillKeyMenu(menu); });
-    m_app->hideHeader();
-    QHBoxLayout &head = m_head->parts();
-    head.addWidget(&m_table->tools(), 1);
-    head.addWidget(&m_app->filter(), 1);
-    head.addLayout(newSegments(*m_views, {{QString(), "folderApp"}, {tr("Keys"), "folderKeys"}}, this));
-    QToolButton *const history = newHeadButton(actions.actionAt(CommandPlace::History), this);
-    history->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    for (QWidget *const button : QList<QWidget *>{m_newRow, history, m_tableMenu, m_directoryMenu})
-        head.addWidget(button);
+    TableView *const view = &panel.view();
+    connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &FolderPage::selectionChanged);
+    connect(view->model(), &QAbstractItemModel::modelReset, this, &FolderPage::selectionChanged,
+            Qt::QueuedConnection);
+    connect(view, &TableView::clickEnded, this, &FolderPage::applySelection);
+    connect(view, &QWidget::customContextMenuRequested, this, [this, view](const QPoint &place) {
+        auto *const menu = new QMenu(view);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        view->selectionModel()->hasSelection() ? m_actions.fillKeyMenu(*menu) : fillMenu(*menu);
+        menu->popup(view->viewport()->mapToGlobal(place));
+    });
+    view->addAction(
+        m_actions.actionAt(CommandPlace::Paste)); // without a selection, it pastes into the folder
+    new QShortcut(Qt::Key_Backspace, view, m_actions.actionAt(CommandPlace::ParentFolder), &QAction::trigger,
+                  Qt::WidgetShortcut);
+}
 
+/// The menu of the folder. Commands act on selected rows, so these are deselected first.
+void FolderPage::fillMenu(QMenu &menu)
+{
+    clearSelection();
+    m_actions.fillKeyMenu(menu);
+    for (QMenu *const submenu : menu.findChildren<QMenu *>()) {
+        if (submenu->title() == submenuTitleOf(MenuSection::MoreKeys))
+            submenu->addActions({m_recognize, m_recognizeApps});
+    }
+    if (m_table->isHidden())
+        return;
+    menu.addSeparator();
+    m_table->tools().fillColumns(*menu.addMenu(tr("Columns")));
+    menu.addAction(m_actions.actionAt(CommandPlace::Subfolders));
+    m_table->tools().fillFormats(*menu.addMenu(tr("Format")));
+}
+
+void FolderPage::buildLayout()
+{
     m_title->setObjectName(QStringLiteral("folderTitle"));
     m_title->setSeparator(m_keys.index().separator());
     m_title->linkFolders();
     connect(m_title, &KeyLabel::folderClicked, this, &FolderPage::folderRequested);
     m_facts->setObjectName(QStringLiteral("folderFacts"));
-    m_facts->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    m_facts->setMinimumWidth(6 * fontMetrics().height());
-    FrameRow *const facts = newLocationRow(actions, this);
-    m_slot->setFixedHeight(facts->height() - 1);
-    facts->parts().addWidget(m_slot);
-    facts->parts().addWidget(m_title);
-    facts->parts().addWidget(m_facts, 1);
-    facts->parts().addWidget(&m_app->factsWidget(), 1);
-    m_footer->parts().addStretch(1);
-    if (m_directory) {
-        facts->parts().addWidget(m_directory, 1);
-        m_footer->parts().addWidget(&m_directory->buttons());
-    }
-    m_table->tools().choices().setFixedHeight(facts->height() - 1);
-    facts->parts().addWidget(&m_table->tools().choices());
-    m_bar->useActions({{ResultAction::Export, actions.actionAt(CommandPlace::Export)},
-                       {ResultAction::Watch, actions.actionAt(CommandPlace::Watch)},
-                       {ResultAction::CopyTo, actions.actionAt(CommandPlace::CopyTo)},
-                       {ResultAction::Delete, actions.actionAt(CommandPlace::Delete)},
-                       {ResultAction::Compare, actions.actionAt(CommandPlace::CompareFolder)}});
+    m_app->hideHeader();
+    QToolButton *const history = newHeadButton(m_actions.actionAt(CommandPlace::History), this);
+    history->setToolButtonStyle(Qt::ToolButtonIconOnly); // the filter needs the room
+    auto *const more = new MenuButton(
+        QStringLiteral("folderMore"), [this](QMenu &menu) { fillMenu(menu); }, this);
+    more->setIcon(glyphIcon(Glyph::More));
+    more->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    more->setToolTip(tr("Folder actions"));
+    more->setAccessibleName(more->toolTip());
+
+    QHBoxLayout &head = m_head->parts();
+    head.addWidget(m_slot);
+    head.addWidget(m_title);
+    head.addWidget(m_facts, 1);
+    head.addWidget(&m_app->factsWidget(), 1);
+    if (m_directory)
+        head.addWidget(m_directory, 1);
+    head.addWidget(&m_table->tools());
+    head.addWidget(&m_app->filter());
+    head.addLayout(newSegments(*m_views, {{QString(), "folderApp"}, {tr("Keys"), "folderKeys"}}, this));
+    head.addWidget(history);
+    head.addWidget(more);
+    m_bar->useActions({{ResultAction::Export, m_actions.actionAt(CommandPlace::Export)},
+                       {ResultAction::Watch, m_actions.actionAt(CommandPlace::Watch)},
+                       {ResultAction::CopyTo, m_actions.actionAt(CommandPlace::CopyTo)},
+                       {ResultAction::Delete, m_actions.actionAt(CommandPlace::Delete)},
+                       {ResultAction::Compare, m_actions.actionAt(CommandPlace::CompareFolder)}});
     m_links = new AppLinks(m_keys, this);
     framePage(*this,
               {.header = m_head,
-               .facts = facts,
                .content = newPane({.content = m_table, .empty = m_app}, this),
                .footer = newPane({.facts = m_links,
                                   .notices = m_directory ? m_directory->notices() : QList<MessageBar *>(),
-                                  .content = m_footer,
-                                  .footer = m_bar},
+                                  .content = m_bar},
                                  this)});
-}
-
-void FolderPage::resizeEvent(QResizeEvent *)
-{
-    chooseView();
 }
 
 void FolderPage::showFolder(const KeyTarget &folder)
@@ -178,10 +192,8 @@ void FolderPage::showSlot(const QByteArray &slot)
 void FolderPage::present(const TableScope &scope, bool isExplicit)
 {
     m_prefix = scope.prefix;
-    m_isExplicit = isExplicit;
     if (m_directory) {
         m_directory->setVisible(isExplicit);
-        m_directory->buttons().setVisible(isExplicit);
         if (!isExplicit)
             m_directory->leave();
     }
@@ -211,17 +223,13 @@ void FolderPage::chooseView()
     m_recognize->setChecked(!root.isEmpty() && !Apps::of(m_keys).isIgnored(root));
     ActionRegistry::setUnavailable(m_recognize,
                                    root.isEmpty() ? tr("No app was found in this folder.") : QString());
-    m_directoryMenu->setVisible(m_isExplicit && root.isEmpty());
-    m_tableMenu->setVisible(m_directoryMenu->isHidden());
-    // The menu has this command too, so the search field may take its room.
-    m_newRow->setVisible(!hasApp && !m_isExplicit && width() >= 32 * fontMetrics().height());
     m_views->button(0)->setText(withPlainAmpersands(
         fontMetrics().elidedText(m_app->title(), Qt::ElideRight, 12 * fontMetrics().height())));
     m_views->button(showsApp ? 0 : 1)->setChecked(true);
     for (QAbstractButton *const button : m_views->buttons())
         button->setVisible(hasApp);
 
-    QList<QWidget *> shown{m_table, &m_table->tools(), &m_table->tools().choices(), m_facts};
+    QList<QWidget *> shown{m_table, &m_table->tools(), m_facts};
     QList<QWidget *> hidden{m_app, &m_app->filter(), &m_app->factsWidget()};
     if (showsApp)
         shown.swap(hidden);
@@ -236,37 +244,26 @@ void FolderPage::chooseView()
     emit selectionChanged();
 }
 
-void FolderPage::setBesideResults(bool isBeside)
-{
-    m_isBesideResults = isBeside;
-    updateFooter();
-}
-
-void FolderPage::updateFooter()
+void FolderPage::applySelection()
 {
     const qint64 selected = selectedRowCount();
-    const QString filter = m_app->isHidden() ? m_table->tools().filter().text() : m_app->filter().text();
-    ResultScope scope{.count = selected, .isSelection = selected > 0};
-    if (selected == 0 && !filter.isEmpty()) // the commands would act on the whole folder, not on the matches
-        scope = {.query = {.pattern = {.text = filter}},
-                 .count = shownTable().model()->rowCount(),
-                 .refusal = tr("Select the matching rows first.")};
-    scope.isEmptyFolder = m_isEmpty;
-    m_bar->setScope(scope);
-    m_footer->setVisible(m_isExplicit && selected == 0);
-    m_bar->setVisible(selected > 0 || (!m_isExplicit && !m_isBesideResults));
+    TableView &view = shownPanel().view();
+    m_bar->setScope({.count = selected, .isSelection = true});
+    view.showFooter(*m_bar, selected > 0);
+    for (QAction *const action : m_actions.actionsAt(CommandPlace::SelectedRows))
+        selected > 0 ? view.addAction(action) : view.removeAction(action);
 }
 
-TableView &FolderPage::shownTable() const
+RowPanel &FolderPage::shownPanel() const
 {
-    return m_app->isHidden() ? m_table->view() : m_app->view();
+    return m_app->isHidden() ? static_cast<RowPanel &>(*m_table) : *m_app;
 }
 
 QList<KeyTarget> FolderPage::selectedRows(qsizetype limit) const
 {
-    const RowModel &model = shownTable().rows();
+    const RowModel &model = shownPanel().view().rows();
     QList<KeyTarget> rows;
-    for (const int place : shownTable().selectedPlaces()) {
+    for (const int place : shownPanel().view().selectedPlaces()) {
         if (rows.size() == limit)
             break;
         rows += KeyTarget{.kind = model.isFolderAt(place) ? KeyTarget::Kind::Directory : KeyTarget::Kind::Key,
@@ -278,7 +275,7 @@ QList<KeyTarget> FolderPage::selectedRows(qsizetype limit) const
 qint64 FolderPage::selectedRowCount() const
 {
     qint64 count = 0;
-    for (const QItemSelectionRange &range : shownTable().selectionModel()->selection())
+    for (const QItemSelectionRange &range : shownPanel().view().selectionModel()->selection())
         count += range.isValid() ? range.height() : 0;
     return count;
 }
@@ -296,7 +293,8 @@ int FolderPage::unstagedCellCount() const
 
 void FolderPage::focusFilter()
 {
-    m_app->isHidden() ? m_table->focusFilter() : m_app->focusFilter();
+    shownPanel().filter().setFocus(Qt::ShortcutFocusReason);
+    shownPanel().filter().selectAll();
 }
 
 void FolderPage::sortBy(const TableColumn &column, bool reverses)
@@ -369,6 +367,9 @@ void FolderPage::refresh()
     const auto folder = scope.isSlot ? std::nullopt : m_keys.index().findDirectory(scope.prefix);
     const qint64 all = std::max(contents.keys, folder ? m_keys.index().keyCount(*folder) : 0);
     facts += Fact{all == 1 ? tr("%1 key") : tr("%1 keys"), formatNumber(all)};
+    if (scope.isSlot && !contents.layout.encoding.isAutomatic()) // neither type can be told from the cells
+        facts += Fact{formatName(contents.layout.keyType.name()) + QStringLiteral(" → %1"),
+                      formatName(encodingName(contents.layout.encoding))};
     if (all != contents.keys && contents.keys > 0)
         facts += source.isComplete() && !source.isPaused() && contents.folders > 0
                      ? Fact{tr("%1 in subfolders"), formatNumber(all - contents.keys)}
@@ -385,8 +386,7 @@ void FolderPage::refresh()
     if (source.isReading() && source.filtering() != FolderTable::Filtering::Stopped)
         facts += Fact{tr("loading…"), QString()};
     m_facts->setFacts(facts);
-    m_isEmpty = all == 0 && contents.rows.empty() && source.isComplete();
-    updateFooter();
+    applySelection();
 }
 
 void FolderPage::keyPressEvent(QKeyEvent *event)

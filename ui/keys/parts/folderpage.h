@@ -10,7 +10,6 @@
 
 class QButtonGroup;
 class QKeyEvent;
-class QToolButton;
 
 namespace etcdscope {
 
@@ -24,8 +23,8 @@ class FrameRow;
 class KeyLabel;
 class MenuButton;
 class ResultBar;
+class RowPanel;
 class TablePanel;
-class TableView;
 class WriteTarget;
 struct TableColumn;
 
@@ -47,12 +46,12 @@ public:
     void showSlot(const QByteArray &slot);
     /// Something has changed in the key space.
     void updateFolder(const KeyTarget &folder);
-    /// Beside search results, commands without selected rows mean those, so the folder hides its buttons.
-    void setBesideResults(bool isBeside);
     /// Something else is shown now.
     void leave();
     [[nodiscard]] TablePanel &table() const { return *m_table; }
     [[nodiscard]] AppPanel &app() const { return *m_app; }
+    /// Whichever of these two is shown.
+    [[nodiscard]] RowPanel &shownPanel() const;
     /// The selected rows of the table that is shown, in its order; no more than `limit`.
     [[nodiscard]] QList<KeyTarget> selectedRows(qsizetype limit) const;
     [[nodiscard]] qint64 selectedRowCount() const;
@@ -77,37 +76,32 @@ signals:
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void buildLayout(const CommandPlaces &actions, QAction *recognizeApps);
+    void buildLayout();
+    void connectRows(const RowPanel &panel);
+    void fillMenu(QMenu &menu);
     void present(const TableScope &scope, bool isExplicit);
     void fillSlots(QMenu &menu);
     void chooseView();
-    [[nodiscard]] TableView &shownTable() const;
     [[nodiscard]] QByteArray appRoot() const;
     void refresh();
-    void updateFooter();
+    void applySelection();
 
     KeySpace &m_keys;
+    const CommandPlaces &m_actions;
     FrameRow *m_head;
     KeyLabel *m_title;
     MenuButton *m_slot;
-    QToolButton *m_newRow = nullptr;
-    QWidget *m_tableMenu = nullptr;
-    QWidget *m_directoryMenu = nullptr;
     QButtonGroup *m_views;
     QAction *m_recognize;
+    QAction *m_recognizeApps;
     ResultBar *m_bar;
-    FrameRow *m_footer; // of an explicit directory, in place of m_bar while no row is selected
     FactsLabel *m_facts;
     AppLinks *m_links = nullptr;
     TablePanel *m_table;
     AppPanel *m_app;
-    QByteArray m_prefix;    // that the owner knows to be shown
-    bool m_isEmpty = false; ///< the folder was read, and has no keys
-    bool m_isExplicit = false;
-    bool m_isBesideResults = false;
+    QByteArray m_prefix;                  // that the owner knows to be shown
     DirectoryPage *m_directory = nullptr; // where directories are more than names
 };
 

@@ -87,8 +87,6 @@ void KeyNavigator::connectList()
             [this] { startNewKey(m_keys.feed().ranges().hull().begin); });
     connect(&m_browser, &KeyBrowser::resultsRequested, this, &KeyNavigator::actOnResults);
     connect(&m_browser.search(), &SearchBar::changed, this, &KeyNavigator::addSearchToHistory);
-    connect(&m_browser.search(), &SearchBar::changed, this,
-            [this] { m_panel.setBesideResults(m_browser.search().isActive()); });
     // Selected rows of a table win over their folder, so they must end when the user returns to the folder.
     // Leaving the search field is no such return.
     connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *former, const QWidget *now) {
@@ -352,7 +350,6 @@ void KeyNavigator::showInPanel()
     }
     if (at.tool)
         m_panel.showTool(at.tool, at.kind == Location::Kind::Folder ? at.name : QByteArray());
-    m_panel.setBesideResults(m_browser.search().isActive());
     m_isShowing = wasShowing;
     updateSelection();
 }

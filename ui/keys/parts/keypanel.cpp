@@ -24,7 +24,6 @@
 #include "ui/keys/parts/commandtarget.h"
 #include "ui/keys/parts/folderpage.h"
 #include "ui/tables/apppanel.h"
-#include "ui/tables/tableactions.h"
 #include "ui/tables/tablepanel.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
@@ -259,7 +258,7 @@ FolderPage &KeyPanel::folderPage()
     connect(m_folder, &FolderPage::folderRequested, this, &KeyPanel::folderRequested);
     connect(m_folder, &FolderPage::selectionChanged, this, &KeyPanel::tableSelectionChanged);
     connect(m_folder, &FolderPage::slotChosen, this, &KeyPanel::slotChosen);
-    connect(&table->rowActions(), &TableActions::noted, this, &KeyPanel::noted);
+    connect(table, &TablePanel::statusMessageRequested, this, &KeyPanel::noted);
     connect(&m_folder->app(), &AppPanel::statusMessageRequested, this, &KeyPanel::noted);
     const auto openFolder = [this](const QByteArray &prefix) {
         emit tableRowOpened({.kind = KeyTarget::Kind::Directory, .bytes = prefix});
@@ -284,12 +283,6 @@ void KeyPanel::updateDirectory(const KeyTarget &directory)
 {
     if (front() == m_folder)
         m_folder->updateFolder(directory);
-}
-
-void KeyPanel::setBesideResults(bool isBeside)
-{
-    if (m_folder)
-        m_folder->setBesideResults(isBeside);
 }
 
 void KeyPanel::showSlot(const QByteArray &slot)

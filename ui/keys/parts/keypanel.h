@@ -68,8 +68,6 @@ public:
     void showDirectory(const KeyTarget &directory);
     /// Its count has changed; does nothing while something else is shown.
     void updateDirectory(const KeyTarget &directory);
-    /// See FolderPage::setBesideResults().
-    void setBesideResults(bool isBeside);
     /// The typed table with this prefix.
     void showSlot(const QByteArray &slot);
     /// See ComparePage::present().
