@@ -9,6 +9,7 @@
 #include "tests/support/keysaccess.h"
 #include "tests/ui/window/drivenwindow.h"
 #include "ui/keys/keysworkspace.h"
+#include "ui/keytree/keytreeview.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/menusection.h"
 
