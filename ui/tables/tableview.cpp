@@ -503,6 +503,16 @@ void TableView::selectionChanged(const QItemSelection &, const QItemSelection &)
     viewport()->update();
 }
 
+/// Beside the names, F2 edits the cell and is not the shortcut of Rename.
+bool TableView::event(QEvent *event)
+{
+    if (event->type() != QEvent::ShortcutOverride || static_cast<QKeyEvent *>(event)->key() != Qt::Key_F2 ||
+        currentIndex().column() < 1)
+        return RowTable::event(event);
+    event->accept();
+    return true;
+}
+
 /// Keys that are ignored here reach the commands on keys, as F2 on a name does.
 void TableView::keyPressEvent(QKeyEvent *event)
 {
@@ -513,7 +523,8 @@ void TableView::keyPressEvent(QKeyEvent *event)
         if (cell.isValid() && state() != EditingState)
             emit modifiers == Qt::ControlModifier ? linkRequested() : openRequested(cell);
     } else if (event->key() == Qt::Key_F2 && !modifiers && cell.column() > 0) {
-        emit editRequested();
+        if (state() != EditingState)
+            emit editRequested();
     } else if (event->key() == Qt::Key_Down && !modifiers && cell.isValid() && !isSelected) {
         setCurrentIndex(cell);
     } else if (event == QKeySequence::Copy) {
