@@ -358,6 +358,8 @@ class TestEveryCommand : public QObject, TargetFixture
         if (!onKeys || !onKeys->id.startsWith("keys.") || onKeys->takes == KeyCommand::Takes::Nothing ||
             onKeys->takes == KeyCommand::Takes::OpenKey)
             return {};
+        if (onKeys->id == "keys.parent") // the table is the row's folder already, so it goes one further
+            return {};
         result.removeIf([](const QString &text) { return text.startsWith(u"open "); });
         result.replaceInStrings(QRegularExpression(uR"(\d+)"_s), u"0"_s); // revisions and ports
         result.sort();
@@ -391,6 +393,13 @@ class TestEveryCommand : public QObject, TargetFixture
         const bool hasRun = choose(command, way);
         if (!hasRun && way != Way::Shortcut)
             return "it is enabled, but has not run";
+        // Values are read one by one and then go through a worker, which can outlast waitForIdle().
+        const bool copies =
+            takesKeys && hasRun &&
+            (onKeys->section == MenuSection::CopyKey || onKeys->section == MenuSection::CopyKeyAs);
+        const bool isCompared = QByteArrayList{"keyTree", "tableRows"}.contains(situation.list);
+        if (copies && isCompared && id != "keys.copyManifest" && !soon([] { return !clipboard().isEmpty(); }))
+            return "it has copied nothing";
         QStringList added = traces(showsItsKey);
         added.removeIf([&before](const QString &text) { return before.contains(text); });
         Words meant = wordsIn(added);

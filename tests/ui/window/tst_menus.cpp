@@ -344,8 +344,8 @@ private slots:
         QVERIFY(goTo("/app/") && w->select("tableRows", "two"));
         // Two submenus also have what needs columns.
         QString ofRow = contextMenuOf(w->part("tableRows"));
-        QVERIFY(ofRow.contains(u" · Rows (Copy Rows · "));
-        ofRow.remove(QRegularExpression(uR"( · Rows \([^)]*\)|Edit Cell · Sort by This Column · )"_s));
+        QVERIFY2(ofRow.contains(u" · Rows ▸"), qPrintable(ofRow));
+        ofRow.remove(QRegularExpression(uR"( · Rows ▸|Edit Cell · Sort by This Column · )"_s));
         QCOMPARE(ofRow, entries);
 
         QVERIFY(w->click("folderMore") && popup());
