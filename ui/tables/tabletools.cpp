@@ -71,13 +71,12 @@ void TableTools::fillFormats(QMenu &menu)
                    });
     menu.addAction(tr("Schema and Key Pattern…"), this,
                    [this, prefix, rule] { (new FormatDialog(m_preferences, prefix, rule, this))->open(); });
-    menu.addSeparator();
-    fillKeyTypes(*menu.addMenu(tr("Key Type")));
 }
 
 void TableTools::fillColumns(QMenu &menu)
 {
     const TableLayout &layout = m_table.contents()->layout;
+    fillKeyTypes(*menu.addMenu(tr("Key Type")));
     addChoice(menu, tr("Common Fields"), !m_table.contents()->choices.fields,
               [this] { m_table.chooseFields({}); });
     menu.addSeparator();

@@ -22,8 +22,8 @@ public:
     /// `table` and `preferences` are borrowed.
     TableTools(FolderTable &table, Preferences &preferences, QueryField &filter, QWidget *parent);
 
+    /// The fields, and the type of the keys.
     void fillColumns(QMenu &menu);
-    /// The formats of the values, and the types of the keys.
     void fillFormats(QMenu &menu);
 
 private:

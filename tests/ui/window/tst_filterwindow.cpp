@@ -161,6 +161,18 @@ private slots:
         ETCDSCOPE_SOON(table->columnWidth(0) >= font.horizontalAdvance(QString::fromLatin1(name)) + 16);
     }
 
+    void aLongNameGetsTheRoomOfTheValue()
+    {
+        const QByteArray name(100, 'n');
+        ctl("put /f/" + name + " 1");
+        open();
+        w->window.resize(1'600, 768);
+        QVERIFY(goTo("/f/") && finds("", name));
+        const auto *const table = w->part<QTableView>("tableRows");
+        const QFontMetrics font(table->model()->index(0, 0).data(Qt::FontRole).value<QFont>());
+        ETCDSCOPE_SOON(table->columnWidth(0) >= font.horizontalAdvance(QString::fromLatin1(name)) + 16);
+    }
+
     void eventsKeepTheirReading()
     {
         ctl("put /a.yaml 1");

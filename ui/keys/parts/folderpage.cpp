@@ -153,8 +153,10 @@ void FolderPage::buildLayout()
     head.addWidget(&m_app->factsWidget(), 1);
     if (m_directory)
         head.addWidget(m_directory, 1);
-    head.addWidget(&m_table->tools());
-    head.addWidget(&m_app->filter());
+    for (QWidget *const filter : QList<QWidget *>{&m_table->tools(), &m_app->filter()}) {
+        filter->setMaximumWidth(16 * fontMetrics().height());
+        head.addWidget(filter, 1);
+    }
     head.addLayout(newSegments(*m_views, {{QString(), "folderApp"}, {tr("Keys"), "folderKeys"}}, this));
     head.addWidget(history);
     head.addWidget(more);
