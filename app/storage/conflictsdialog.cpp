@@ -8,7 +8,6 @@
 #include "core/values/valuemerge.h"
 #include "ui/review/reviewitem.h"
 #include "ui/review/reviewpage.h"
-#include "ui/widgets/fullwidthbutton.h"
 
 #include <QDialogButtonBox>
 #include <QPushButton>
@@ -74,7 +73,6 @@ ConflictsDialog::ConflictsDialog(KeySpace &keys, WorkConflicts &conflicts, QWidg
     closeButton->setObjectName(QStringLiteral("workConflicts.close"));
     closeButton->setDefault(true); // so Enter resolves no conflict by accident
     closeButton->setFocus();
-    m_review->findChild<FullWidthButton *>()->hide(); // that button would hide a list, but there is none
     auto *const layout = new QVBoxLayout(this);
     layout->addWidget(m_review, 1);
     layout->addWidget(buttons);

@@ -12,7 +12,7 @@ def search_in_values(me):
     me.fills(FIELD, "needle")
     me.clicks("In values")
     me.sees("0 names and 1 value match")
-    me.presses("ctrl+f")  # the middle of the field is one of its buttons
+    me.presses("ctrl+f")
     me.presses("Down")
     me.sees_value("a needle in it")
     me.clicks("In values")

@@ -51,8 +51,6 @@ etcdscope_room(
   search/searchnote.h
   search/shownrows.cpp
   search/shownrows.h
-  search/switchbutton.cpp
-  search/switchbutton.h
   USES
   base
   apps

@@ -31,6 +31,7 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/layouts.h"
+#include "ui/widgets/listandpage.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/workspace/environmentlook.h"
@@ -38,9 +39,11 @@
 
 #include <QApplication>
 #include <QHeaderView>
+#include <QPushButton>
 #include <QSignalBlocker>
 #include <QTreeView>
 
+#include <algorithm>
 #include <functional>
 #include <memory>
 #include <utility>
@@ -161,6 +164,10 @@ void KeyBrowser::buildLayout()
     m_head->setContentsMargins(8, 0, 8, 1);
     m_head->addWidget(m_search, 1);
     m_head->addWidget(m_layoutButtons);
+    m_widen = new QPushButton(this);
+    m_widen->setObjectName(QStringLiteral("resultWiden"));
+    m_bar->addLink(*m_widen);
+    connect(m_widen, &QPushButton::clicked, this, &KeyBrowser::toggleWidth);
     auto *const content = new QWidget(this);
     QVBoxLayout *const column = newColumn(content);
     column->addWidget(m_exact);
@@ -168,7 +175,8 @@ void KeyBrowser::buildLayout()
     if (m_hidden)
         column->addWidget(m_hidden, 2);
     // updateHeads() shows either the line of the search or that of the loading.
-    QWidget *const facts = stacked({m_status, &m_search->note(), m_load}, nullptr, this);
+    QWidget *const facts =
+        stacked({&m_search->options(), m_status, &m_search->note(), m_load}, nullptr, this);
     framePage(*this, {.header = head, .facts = facts, .notices = {m_missing}, .content = content});
 }
 
@@ -327,6 +335,24 @@ void KeyBrowser::turnTo(Page page)
     QMetaObject::invokeMethod(this, &KeyBrowser::selectionSettled, Qt::QueuedConnection);
 }
 
+bool KeyBrowser::isWidened() const
+{
+    const ListAndPage *const parts = ListAndPage::around(*this);
+    return !parts || width() >= std::min(minColumnsWidth, parts->maxListWidth());
+}
+
+void KeyBrowser::toggleWidth()
+{
+    ListAndPage::around(*this)->setListWidth(isWidened() ? sidebarWidth : wideSidebarWidth);
+}
+
+void KeyBrowser::updateWidenButton()
+{
+    const ListAndPage *const parts = ListAndPage::around(*this);
+    m_widen->setText(isWidened() ? tr("Narrow", "a verb: make the sidebar narrow") : tr("Widen"));
+    m_widen->setVisible(parts && parts->maxListWidth() > sidebarWidth && !isWide());
+}
+
 void KeyBrowser::setWritable(bool writable)
 {
     if (m_notice->setWritable(writable))
@@ -435,6 +461,16 @@ void KeyBrowser::selectRows(const QList<KeyTarget> &rows)
     for (const KeyTarget &row : rows)
         m_awaitedResults.second += row.bytes;
     selectAwaitedResults();
+}
+
+bool KeyBrowser::selectNeighbour()
+{
+    const KeyTarget deleted = currentTarget();
+    if (showsResults())
+        resultTable().selectNeighbour();
+    else if (m_stack->currentIndex() == TreePage && m_awaited.bytes.isEmpty())
+        m_tree->selectNeighbour();
+    return !currentTarget().bytes.isEmpty() && currentTarget().bytes != deleted.bytes;
 }
 
 void KeyBrowser::showAwaited()

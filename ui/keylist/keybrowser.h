@@ -14,6 +14,7 @@
 
 class QAction;
 class QHBoxLayout;
+class QPushButton;
 class QStackedWidget;
 
 namespace etcdscope {
@@ -61,6 +62,10 @@ public:
     [[nodiscard]] ResultBar &resultBar() const { return *m_bar; }
     /// Whether the page of a condition is shown, which wants the whole width.
     [[nodiscard]] bool isWide() const;
+    /// Whether the sidebar has room for columns, or is as wide as it can be.
+    [[nodiscard]] bool isWidened() const;
+    /// Switches between the two widths of the sidebar. The browser must be in a ListAndPage.
+    void toggleWidth();
     /// Whether the field has a condition that is searched for, and not only typed.
     [[nodiscard]] bool isConditionRun() const;
     /// Whether currentTarget() is a hit of a text search in the values.
@@ -75,7 +80,7 @@ public:
     [[nodiscard]] SelectedKeys selection() const;
     /// The same rows one by one; no more than `most`.
     [[nodiscard]] QList<KeyTarget> selectedRows(int most) const;
-    /// The search whose results are listed. A key name that is typed after Ctrl+L is not a search.
+    /// The search whose results are listed. See SearchBar::isAddress() for what is not a search.
     [[nodiscard]] QueryText listedQuery() const;
     /// Lists the results of `query`, or the tree if it is empty, and selects only `item`. Emits no
     /// targetChanged(). The tree selects the item once it is shown and has loaded it, unless the user
@@ -83,6 +88,8 @@ public:
     void showItem(const KeyTarget &item, const QueryText &query);
     /// Selects these rows of the list that showItem() has shown. Results are selected as they arrive.
     void selectRows(const QList<KeyTarget> &rows);
+    /// Selects the row beside the current one, which was deleted. Returns false if there is none.
+    bool selectNeighbour();
     /// Shows the key in the tree. If it is loaded, that counts as a choice of the user.
     void reveal(const QByteArray &key);
     /// The same for the folder with this prefix. Does nothing and returns false when it is not loaded.
@@ -148,6 +155,7 @@ private:
     void updatePage();
     void turnTo(Page page);
     void updateHeads();
+    void updateWidenButton();
     void updateResults();
     void updateSelection();
     void selectAwaitedResults();
@@ -190,6 +198,7 @@ private:
     HiddenKeys *m_hidden;   // null where nothing is hidden
     LoadLine *m_load;
     ResultBar *m_bar;
+    QPushButton *m_widen = nullptr;
     QWidget *m_listButtons = nullptr;
     QHBoxLayout *m_head = nullptr;
     Call<void> m_lookingForApp;

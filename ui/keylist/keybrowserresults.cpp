@@ -117,6 +117,7 @@ void KeyBrowser::updateResults()
     m_layoutButtons->setEnabled(m_conditions->isSearchForTypedQuery());
     if (m_listButtons)
         m_listButtons->setVisible(!isWide());
+    updateWidenButton();
     m_bar->setScope(resultScope());
     m_bar->setVisible(isWide() || m_stack->currentIndex() == ResultsPage);
 }

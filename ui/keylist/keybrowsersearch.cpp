@@ -79,7 +79,7 @@ void KeyBrowser::updateHeads()
     const LoadLine::Need need = m_load->need();
     m_search->note().setVisible(isSearch && !isWide());
     m_load->setVisible(!isSearch && need != LoadLine::Need::None);
-    m_tree->header()->setVisible(need != LoadLine::Need::Passing);
+    m_tree->header()->setVisible(need != LoadLine::Need::Passing && width() >= minColumnsWidth);
     const TypedKey typed = isSearch ? m_search->typedKey() : TypedKey();
     const bool isLoaded = m_keys.index().find(typed.bytes) || folderNamed(typed.bytes);
     const bool isNoName = describesKeys(m_search->query()) && m_found->rowCount() > 0 && !isLoaded;
@@ -119,16 +119,14 @@ bool KeyBrowser::looksLikeKey() const
 /// Whether Enter opens what was typed instead of the first match.
 bool KeyBrowser::meansExactKey() const
 {
-    if (m_search->query().kind() == Query::Kind::Condition)
-        return false;
     const QByteArray typed = m_search->typedKey().bytes;
-    if (isWide()) // the condition results are shown, so the text is a condition with a syntax error
-        return m_keys.index().find(typed) || folderNamed(typed);
-    if (m_keys.index().find(typed) || folderNamed(typed))
+    if (!m_search->isActive() || m_keys.index().find(typed) || folderNamed(typed))
         return true;
+    if (m_search->query().kind() == Query::Kind::Condition || isWide()) // or a condition with a syntax error
+        return false;
     if (describesKeys(m_search->query()) && m_found->hasMatches())
         return false;
-    const bool namesKey = m_search->isAddress() || m_search->reading() == SearchReading::Kind::Pasted;
+    const bool namesKey = m_search->reading() == SearchReading::Kind::Pasted;
     const bool hasFoundNothing = !m_found->hasMatches() && !m_found->isSearching();
     return namesKey || (hasFoundNothing && looksLikeKey());
 }
@@ -185,8 +183,12 @@ bool KeyBrowser::event(QEvent *event)
         event->accept(); // take F3 as a key press here, or it would trigger Find Next in Value
         return true;
     }
-    if (event->type() == QEvent::Resize)
+    if (event->type() == QEvent::Resize) {
         m_layoutButtons->setNarrow(window()->width() < leastWidthForLayout);
+        m_matches->setCompact(width() < minColumnsWidth);
+        updateHeads();
+        updateWidenButton();
+    }
     return QWidget::event(event);
 }
 

@@ -152,7 +152,7 @@ void KeyColumns::update()
     const bool showsSizes =
         showsValues && room() >= std::max(leastKeyWidth, m_longestName) + valueWidth + sizeWidth;
     const bool showsTimes = m_hasTimes && details.hasExpiring();
-    details.setValuesWanted(showsValues);
+    details.setValuesWanted(showsValues || (m_values.isChecked() && m_tree.width() < minColumnsWidth));
     m_policy.setWanted(KeyTreeModel::ValueColumn, showsValues);
     m_policy.setWanted(KeyTreeModel::SizeColumn, showsSizes);
     m_policy.setWanted(KeyTreeModel::ExpiresColumn, showsTimes);

@@ -25,6 +25,7 @@ void sizeColumns(QAbstractItemView &view, QHeaderView *header, const StoreFeatur
 
 /// Decides which columns the tree of keys has. Owned by the tree.
 /// - Value and size are shown while the action is checked and the tree is wide enough. The size leaves first.
+///   A compact tree has short values behind the names instead.
 /// - The names have a fixed share of the width, and the value has the rest. Dragging their edge ends that.
 /// - Longer names that the user brings on screen get the room of the size and most of that of the value.
 /// - The time that is left is shown while a key on screen has one.

@@ -12,17 +12,19 @@
 #include "ui/text/storetext.h"
 #include "ui/values/linetext.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/interfacefont.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/textdirection.h"
 #include "ui/workspace/clocktext.h"
 
 #include <QAbstractItemView>
-#include <QApplication>
 #include <QDateTime>
 #include <QHelpEvent>
 #include <QPainter>
+#include <QRegularExpression>
 #include <QToolTip>
 
 #include <utility>
@@ -33,7 +35,9 @@ namespace {
 
 constexpr int gap = 8; // between a name and what stands behind it
 constexpr int dotSize = 8;
-constexpr int clockSize = 11;
+constexpr int clockSize = 12;
+constexpr int iconSize = 14;
+constexpr int iconWidth = iconSize + 6;
 
 /// Milliseconds that are left of a row's time to live; empty when it has none.
 std::optional<qint64> timeLeft(const QModelIndex &index)
@@ -93,9 +97,20 @@ QColor behindName(const QStyleOptionViewItem &item)
     return toneText(item.palette, Tone::Muted, isSelected ? QPalette::Highlight : QPalette::Base);
 }
 
+ValueLine valueLineOf(const QModelIndex &index)
+{
+    return index.siblingAtColumn(KeyTreeModel::ValueColumn).data().value<ValueLine>();
+}
+
 bool hasSyntaxError(const QModelIndex &index)
 {
-    return index.siblingAtColumn(KeyTreeModel::ValueColumn).data().value<ValueLine>().hasSyntaxError;
+    return valueLineOf(index).hasSyntaxError;
+}
+
+bool isInCompactTree(const QWidget *view)
+{
+    const auto *const tree = qobject_cast<const KeyTreeView *>(view);
+    return tree && tree->isCompact();
 }
 
 } // namespace
@@ -107,7 +122,34 @@ KeyTreeDelegate::KeyTreeDelegate(QObject *parent)
 
 QSize KeyTreeDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
-    return {QStyledItemDelegate::sizeHint(option, index).width(), listRowHeight(option.fontMetrics)};
+    const int icon = index.column() == KeyTreeModel::NameColumn ? iconWidth : 0;
+    return {icon + QStyledItemDelegate::sizeHint(option, index).width(), listRowHeight(option.fontMetrics)};
+}
+
+QString KeyTreeDelegate::shortValue(const QModelIndex &index)
+{
+    constexpr qint64 maxBytes = 100;
+    const ValueLine line = valueLineOf(index);
+    const bool isShort = line.kind == ValueLine::Kind::Text && line.size <= maxBytes &&
+                         !index.data(KeyTreeModel::ValueRole).toByteArray().trimmed().contains('\n');
+    return isShort ? line.text : QString();
+}
+
+Glyph KeyTreeDelegate::iconOf(const QModelIndex &index)
+{
+    if (index.data(KeyTreeModel::IsDirectoryRole).toBool())
+        return Glyph::Folder;
+    const QVariant cell = index.siblingAtColumn(KeyTreeModel::ValueColumn).data();
+    const auto line = cell.value<ValueLine>();
+    if (!cell.isValid() || line.kind != ValueLine::Kind::Text)
+        return Glyph::File;
+    if (line.text.startsWith(u'{') || line.text.startsWith(u'[') || !line.objectKind.isEmpty())
+        return Glyph::Braces;
+    // YAML, TOML and properties: the first line that is no comment names a field, and more lines follow.
+    static const QRegularExpression fields(
+        QStringLiteral(R"(\A(\s*(#|---).*\n)*+\s*(\[|(- )?[\w.-]+(:(?=\s)| ?=)).*\n\s*\S)"));
+    const QByteArray begin = index.data(KeyTreeModel::ValueRole).toByteArray();
+    return begin.contains('\n') && QString::fromLatin1(begin).contains(fields) ? Glyph::Braces : Glyph::Lines;
 }
 
 QString KeyTreeDelegate::cellText(const QModelIndex &index)
@@ -159,14 +201,6 @@ void KeyTreeDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
             option->palette.setColor(QPalette::Text,
                                      toneText(option->palette, isInvalid ? Tone::Error : Tone::Muted));
         }
-    } else {
-        option->textElideMode = Qt::ElideMiddle;
-        if (index.data(KeyTreeModel::DraftRole).toBool()) {
-            option->features |= QStyleOptionViewItem::HasDecoration;
-            option->icon = draftIcon(*option);
-            option->decorationSize = QSize(dotSize, dotSize);
-            option->decorationPosition = QStyleOptionViewItem::Right;
-        }
     }
     const int staged = index.data(KeyTreeModel::StagedRole).toInt();
     if (staged == KeyTreeModel::StagedDeletion)
@@ -208,27 +242,33 @@ void KeyTreeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
 {
     QStyleOptionViewItem item = option;
     initStyleOption(&item, index);
-    const auto *const tree = qobject_cast<const KeyTreeView *>(item.widget);
-    const QString before =
-        tree && index.column() == KeyTreeModel::NameColumn ? tree->namesBefore(index) : QString();
-    const bool isOpen = option.state & QStyle::State_Open; // the key itself is to be seen then
-    const bool hasDraft = item.features & QStyleOptionViewItem::HasDecoration && !isOpen;
-    item.features.setFlag(QStyleOptionViewItem::HasDecoration, false);
-    const QString behind = index.column() == KeyTreeModel::NameColumn ? textBehindName(index) : QString();
-    if (behind.isEmpty() && !hasDraft && before.isEmpty())
-        (item.widget ? item.widget->style() : QApplication::style())
-            ->drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
-    else
-        paintName(*painter, item, before, behind, hasDraft);
+    if (index.column() == KeyTreeModel::NameColumn)
+        return paintName(*painter, item, index);
+    item.widget->style()->drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
     if (index.column() == KeyTreeModel::ExpiresColumn && !item.text.isEmpty())
         paintClock(*painter, item);
 }
 
-/// In front of a time.
-void KeyTreeDelegate::paintClock(QPainter &painter, const QStyleOptionViewItem &item)
+void KeyTreeDelegate::paintIcon(QPainter &painter, const QRect &place, Glyph glyph,
+                                const QColor &colour) const
 {
-    const QStyle *const style = item.widget ? item.widget->style() : QApplication::style();
-    const QRect text = style->subElementRect(QStyle::SE_ItemViewItemText, &item, item.widget);
+    const QSize size(place.width(), place.width());
+    const qreal ratio = painter.device()->devicePixelRatio();
+    QPixmap &icon = m_icons[{glyph, colour.rgba()}];
+    if (icon.size() != size * ratio) {
+        icon = QPixmap(size * ratio);
+        icon.setDevicePixelRatio(ratio);
+        icon.fill(Qt::transparent);
+        QPainter onIcon(&icon);
+        paintGlyph(onIcon, QRectF({}, size), glyph, colour);
+    }
+    painter.drawPixmap(place.left(), place.top() + (place.height() - size.height()) / 2, icon);
+}
+
+/// In front of a time.
+void KeyTreeDelegate::paintClock(QPainter &painter, const QStyleOptionViewItem &item) const
+{
+    const QRect text = item.widget->style()->subElementRect(QStyle::SE_ItemViewItemText, &item, item.widget);
     const int width = QFontMetrics(item.font).horizontalAdvance(item.text) + gap;
     QRect free = item.rect; // the clock may stand closer to the edge than text
     if (item.direction == Qt::RightToLeft)
@@ -237,93 +277,90 @@ void KeyTreeDelegate::paintClock(QPainter &painter, const QStyleOptionViewItem &
         free.setRight(text.right() - width);
     if (free.width() < clockSize)
         return;
-    const QRectF area = QStyle::alignedRect(item.direction, Qt::AlignRight | Qt::AlignVCenter,
-                                            QSize(clockSize, clockSize), free);
-    const QPointF centre = area.center();
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(item.palette.color(QPalette::Text), 1.1));
-    painter.drawEllipse(area.adjusted(0.5, 0.5, -0.5, -0.5));
-    painter.drawPolyline(QPolygonF({centre - QPointF(0, 2.5), centre, centre + QPointF(2, 1)}));
-    painter.restore();
+    paintIcon(painter, QStyle::alignedRect(item.direction, Qt::AlignRight, {clockSize, free.height()}, free),
+              Glyph::Clock, item.palette.color(QPalette::Text));
 }
 
-/// The name is cut when there is no room, what stands behind it is not. `before` are the names of directories
-/// that share the row.
-void KeyTreeDelegate::paintName(QPainter &painter, QStyleOptionViewItem &item, const QString &before,
-                                const QString &count, bool hasDraft)
+/// Paints the icon, the name, its marks and a short value. The name gets the room first. Only the dot and the
+/// first mark of a key go before it.
+void KeyTreeDelegate::paintName(QPainter &painter, const QStyleOptionViewItem &item,
+                                const QModelIndex &index) const
 {
-    const QStyle *const style = item.widget ? item.widget->style() : QApplication::style();
-    const int margin = style->pixelMetric(QStyle::PM_FocusFrameHMargin, &item, item.widget) + 1;
-    QFont small = interfaceFont(item.widget);
-    small.setPointSizeF(item.font.pointSizeF() * 8 / 9);
-    const QFontMetrics metrics(item.font);
-    const QString name = item.text;
-    const QString whole = before + name;
-    // The name goes before the marks that follow the count.
-    const QFontMetrics smallMetrics(small);
-    const QString first = count.section(QStringLiteral(" · "), 0, 0);
-    const int room = item.rect.width() - 2 * margin - gap - metrics.horizontalAdvance(whole) -
-                     (hasDraft ? gap + dotSize : 0);
-    const QString cut = smallMetrics.elidedText(count, Qt::ElideRight, room);
-    const QString shown = cut.size() > first.size() + 4 || cut == count ? cut : first;
-    const int countWidth = shown.isEmpty() ? 0 : gap + smallMetrics.horizontalAdvance(shown);
-    const int behind = countWidth + (hasDraft ? gap + dotSize : 0);
-    const QString text =
-        metrics.elidedText(whole, item.textElideMode, std::max(item.rect.width() - 2 * margin - behind, 0));
-    const bool isInParts = !before.isEmpty() && text == whole;
-    item.text = isInParts ? QString() : text;
-    const QIcon dot = std::exchange(item.icon, {}); // the style would paint it into an empty rectangle
-    style->drawControl(QStyle::CE_ItemViewItem, &item, &painter, item.widget);
-
-    const int left = item.rect.left() + margin + metrics.horizontalAdvance(text) + gap;
-    const auto place = [&item](int x, int width) {
+    const QStyle &style = *item.widget->style();
+    const int margin = style.pixelMetric(QStyle::PM_FocusFrameHMargin, &item, item.widget) + 1;
+    const int end = item.rect.right() + 1 - margin;
+    int x = item.rect.left() + margin;
+    const auto takePlace = [&item, &x](int width, int gapAfter) {
+        const int left = std::exchange(x, x + width + gapAfter);
         return QStyle::visualRect(item.direction, item.rect,
-                                  QRect(x, item.rect.top(), width, item.rect.height()));
+                                  {left, item.rect.top(), width, item.rect.height()});
     };
+    const auto draw = [&painter](const QRect &place, const QString &text, const QColor &colour) {
+        painter.setPen(colour);
+        drawInOwnDirection(painter, place,
+                           Qt::AlignVCenter | Qt::AlignLeft | Qt::AlignAbsolute | Qt::TextDontClip, text);
+    };
+    const QColor muted = behindName(item);
+    const Glyph icon = iconOf(index);
+    const bool isFolder = icon == Glyph::Folder;
     painter.save();
     painter.setClipRect(item.rect, Qt::IntersectClip);
-    if (isInParts) {
-        const QRect both = place(item.rect.left() + margin, metrics.horizontalAdvance(whole));
-        const int width = metrics.horizontalAdvance(before);
-        painter.setFont(item.font);
-        painter.setPen(behindName(item));
-        drawInOwnDirection(painter, both, Qt::AlignVCenter | Qt::AlignLeft | Qt::AlignAbsolute, before);
-        painter.setPen(item.palette.color(QPalette::Text));
-        drawInOwnDirection(painter, both.adjusted(width, 0, 1, 0),
-                           Qt::AlignVCenter | Qt::AlignLeft | Qt::AlignAbsolute, name);
-    }
-    if (!count.isEmpty()) {
-        painter.setFont(small);
-        painter.setPen(behindName(item));
-        drawInOwnDirection(painter, place(left, countWidth - gap), Qt::AlignCenter, shown);
-    }
-    if (hasDraft) {
-        dot.paint(&painter, place(left + countWidth, dotSize));
-    }
-    painter.restore();
-}
+    style.drawPrimitive(QStyle::PE_PanelItemViewItem, &item, &painter, item.widget);
+    paintIcon(painter, takePlace(iconSize, iconWidth - iconSize), icon,
+              isFolder ? item.palette.color(QPalette::Link) : muted);
 
-const QIcon &KeyTreeDelegate::draftIcon(const QStyleOptionViewItem &option) const
-{
-    if (m_draftIconKey == option.palette.cacheKey() && !m_draftIcon.isNull())
-        return m_draftIcon;
-    m_draftIconKey = option.palette.cacheKey();
-    const auto dot = [&option](const QColor &colour) {
-        const qreal ratio = option.widget ? option.widget->devicePixelRatioF() : 1;
-        QPixmap pixmap(QSize(dotSize, dotSize) * ratio);
-        pixmap.setDevicePixelRatio(ratio);
-        pixmap.fill(Qt::transparent);
-        QPainter painter(&pixmap);
+    // In an open folder, the dot is on the key itself.
+    const bool hasDot = !(item.state & QStyle::State_Open) && index.data(KeyTreeModel::DraftRole).toBool();
+    const QString marks = textBehindName(index);
+    const QString firstMark = marks.section(QStringLiteral(" · "), 0, 0);
+    QFont small = item.font;
+    int room = end - x - (hasDot ? gap + dotSize : 0);
+    if (!marks.isEmpty()) {
+        small = interfaceFont(item.widget);
+        small.setPointSizeF(item.font.pointSizeF() * 8 / 9);
+        room -= isFolder ? 0 : gap + QFontMetrics(small).horizontalAdvance(firstMark);
+    }
+    const QFontMetrics metrics(item.font);
+    const auto *const tree = qobject_cast<const KeyTreeView *>(item.widget);
+    const QString before = tree ? tree->namesBefore(index) : QString();
+    QString name = before + item.text;
+    int width = metrics.horizontalAdvance(name);
+    const bool isCut = width > room;
+    if (isCut) {
+        name = elideApart(name, tree ? tree->namesOnScreen() : QStringList(), metrics, room);
+        width = metrics.horizontalAdvance(name);
+    }
+    painter.setFont(item.font);
+    QRect place = takePlace(width, gap);
+    if (!before.isEmpty() && !isCut) {
+        draw(place, before, muted);
+        place.setLeft(place.left() + metrics.horizontalAdvance(before));
+    }
+    draw(place, isCut ? name : item.text, item.palette.color(QPalette::Text));
+
+    if (hasDot) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(Qt::NoPen);
-        painter.setBrush(colour);
-        painter.drawEllipse(QRectF(0, 0, dotSize, dotSize));
-        painter.end();
-        return pixmap;
-    };
-    m_draftIcon = QIcon(dot(option.palette.color(QPalette::Link)));
-    return m_draftIcon;
+        painter.setBrush(item.palette.color(QPalette::Link));
+        painter.drawEllipse(QRectF(takePlace(dotSize, gap)).center(), dotSize / 2.0, dotSize / 2.0);
+    }
+    if (!marks.isEmpty()) {
+        painter.setFont(small);
+        const QString cut = painter.fontMetrics().elidedText(marks, Qt::ElideRight, end - x);
+        const QString shown = cut.size() > firstMark.size() + 4 || cut == marks ? cut : firstMark;
+        if (width = painter.fontMetrics().horizontalAdvance(shown); width <= end - x)
+            draw(takePlace(width, gap), shown, muted);
+        painter.setFont(item.font);
+    }
+    if (isInCompactTree(item.widget)) {
+        const KeyLease lease = index.data(KeyTreeModel::LeaseRole).toLongLong();
+        if ((lease.idIfKnown() != 0 || timeLeft(index)) && clockSize <= end - x)
+            paintIcon(painter, takePlace(clockSize, gap), Glyph::Clock, muted);
+        const QString value = metrics.elidedText(shortValue(index), Qt::ElideRight, end - x);
+        if (!value.isEmpty() && value != u"…")
+            draw(takePlace(metrics.horizontalAdvance(value), 0), value, muted);
+    }
+    painter.restore();
 }
 
 QString KeyTreeDelegate::stateText(const QModelIndex &index)
@@ -333,8 +370,7 @@ QString KeyTreeDelegate::stateText(const QModelIndex &index)
     if (index.data(KeyTreeModel::StagedRole).toInt() == KeyTreeModel::StagedCreation)
         return isDirectory ? tr("new folder, staged and not written yet")
                            : tr("new key, staged and not written yet");
-    if (const auto line = index.siblingAtColumn(KeyTreeModel::ValueColumn).data().value<ValueLine>();
-        !line.object.isEmpty())
+    if (const ValueLine line = valueLineOf(index); !line.object.isEmpty())
         parts += line.object;
     if (isDirectory) {
         const qint64 count = index.data(KeyTreeModel::CountRole).toLongLong();
@@ -375,8 +411,8 @@ bool KeyTreeDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view,
     QString text = printable(name.data(KeyTreeModel::KeyBytesRole).toByteArray());
     if (text.size() > 1'000)
         text = text.left(1'000) + QChar(u'…');
-    if (const QString value = cellText(index);
-        index.column() == KeyTreeModel::ValueColumn && !value.isEmpty())
+    if (const QString value = cellText(index.siblingAtColumn(KeyTreeModel::ValueColumn));
+        (index.column() == KeyTreeModel::ValueColumn || isInCompactTree(view)) && !value.isEmpty())
         text += QLatin1Char('\n') + value;
     const QString state = stateText(name);
     if (!state.isEmpty())

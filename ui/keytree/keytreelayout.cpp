@@ -72,14 +72,25 @@ int KeyTreeView::indentationOf(const QModelIndex &index) const
     return index.column() == KeyTreeModel::NameColumn ? edge + (levelOf(index) + 1) * indentation : 0;
 }
 
+bool KeyTreeView::isCompact() const
+{
+    return m_header->isHidden() && width() < minColumnsWidth;
+}
+
+QRect KeyTreeView::sectionRect(int column, int top) const
+{
+    if (isCompact())
+        return {0, top, column == KeyTreeModel::NameColumn ? viewport()->width() : 0, m_rowHeight};
+    return {m_header->sectionViewportPosition(column), top, m_header->sectionSize(column), m_rowHeight};
+}
+
 QRect KeyTreeView::visualRect(const QModelIndex &index) const
 {
     const int line = lineOf(index);
     if (line < 0)
         return {};
     const int indent = indentationOf(index);
-    const QRect cell(m_header->sectionViewportPosition(index.column()), topOfLine(line),
-                     m_header->sectionSize(index.column()), m_rowHeight);
+    const QRect cell = sectionRect(index.column(), topOfLine(line));
     return isRightToLeft() ? cell.adjusted(0, 0, -indent, 0) : cell.adjusted(indent, 0, 0, 0);
 }
 
@@ -94,7 +105,7 @@ QRect KeyTreeView::branchRect(const QModelIndex &index) const
 
 QModelIndex KeyTreeView::indexAt(const QPoint &place) const
 {
-    const int column = m_header->logicalIndexAt(place.x());
+    const int column = isCompact() ? int(KeyTreeModel::NameColumn) : m_header->logicalIndexAt(place.x());
     return place.y() >= -m_offset && column >= 0 ? indexOnLine(lineAt(place.y()), column) : QModelIndex();
 }
 
@@ -195,7 +206,7 @@ void KeyTreeView::updateGeometries()
     QScrollBar *const horizontal = horizontalScrollBar();
     horizontal->setSingleStep(indentation);
     horizontal->setPageStep(viewport()->width());
-    horizontal->setRange(0, std::max(m_header->length() - viewport()->width(), 0));
+    horizontal->setRange(0, isCompact() ? 0 : std::max(m_header->length() - viewport()->width(), 0));
     m_header->setOffset(horizontal->value());
     QAbstractItemView::updateGeometries();
 }

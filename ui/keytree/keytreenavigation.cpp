@@ -74,6 +74,25 @@ void KeyTreeView::selectRows(const QList<KeyTarget> &rows)
         m_selection->select(spans, QItemSelectionModel::ClearAndSelect);
 }
 
+void KeyTreeView::selectNeighbour()
+{
+    const auto isGoing = [](const QModelIndex &row) { return row.data(KeyTreeModel::GoingRole).toBool(); };
+    // If the deleted row has been removed already, a row beside it has become the current one.
+    if (!m_selection->hasSelection() && !isGoing(currentIndex()))
+        return goTo(currentIndex(), Reach::Only);
+    for (QModelIndex gone = currentIndex(); gone.isValid(); gone = gone.parent()) {
+        for (const int step : {1, -1}) {
+            QModelIndex row = gone.siblingAtRow(gone.row() + step);
+            while (isGoing(row))
+                row = row.siblingAtRow(row.row() + step);
+            if (row.isValid())
+                return goTo(row, Reach::Only);
+        }
+        if (gone.parent().data(KeyTreeModel::IsExplicitRole).toBool()) // a v2 directory outlasts its keys
+            return goTo(gone.parent(), Reach::Only);
+    }
+}
+
 void KeyTreeView::selectLines(int from, int to, QItemSelectionModel::SelectionFlags command)
 {
     const auto [first, last] = std::minmax(from < 0 ? to : from, to);

@@ -23,8 +23,17 @@ struct KeyTreeView::Row
     bool isHovered;
 };
 
+const QStringList &KeyTreeView::namesOnScreen() const
+{
+    const int last = m_namesOnScreen.isEmpty() ? lastLineOnScreen() : -1;
+    for (int line = lineAt(0); line <= last; ++line)
+        m_namesOnScreen += namesBefore(indexOnLine(line)) + indexOnLine(line).data().toString();
+    return m_namesOnScreen;
+}
+
 void KeyTreeView::paintEvent(QPaintEvent *event)
 {
+    m_namesOnScreen.clear();
     QPainter painter(viewport());
     const int last = std::min(lineAt(event->rect().bottom()), lineCount() - 1);
     const int hovered = m_hover ? lineAt(m_hover->y()) : -1;
@@ -68,14 +77,14 @@ void KeyTreeView::paintRow(QPainter &painter, const Row &row) const
                                                                               : QPalette::Inactive);
     const QStyle::State plain = option.state;
 
+    const int sections = isCompact() ? 1 : m_header->count();
     int shownSections = 0;
-    for (int column = 0; column < m_header->count(); ++column)
+    for (int column = 0; column < sections; ++column)
         shownSections += !m_header->isSectionHidden(column);
     // A folder has no value, so its name and its marks may run on into the empty cells beside them.
     int spanned = 0;
     int spannedWidth = 0;
-    for (int place = 1; place < m_header->count() && row.index.data(KeyTreeModel::IsDirectoryRole).toBool();
-         ++place) {
+    for (int place = 1; place < sections && row.index.data(KeyTreeModel::IsDirectoryRole).toBool(); ++place) {
         const int column = m_header->logicalIndex(place);
         if (!m_header->isSectionHidden(column) &&
             !KeyTreeDelegate::cellText(row.index.siblingAtColumn(column)).isEmpty())
@@ -84,7 +93,7 @@ void KeyTreeView::paintRow(QPainter &painter, const Row &row) const
         spannedWidth += m_header->sectionSize(column);
         shownSections -= !m_header->isSectionHidden(column);
     }
-    for (int place = 0, painted = 0; place < m_header->count(); ++place) {
+    for (int place = 0, painted = 0; place < sections; ++place) {
         const int column = m_header->logicalIndex(place);
         if (m_header->isSectionHidden(column) || (place > 0 && place <= spanned))
             continue;
@@ -94,8 +103,7 @@ void KeyTreeView::paintRow(QPainter &painter, const Row &row) const
                                   : painted == shownSections ? QStyleOptionViewItem::End
                                                              : QStyleOptionViewItem::Middle;
         const QModelIndex cell = row.index.siblingAtColumn(column);
-        const QRect whole(m_header->sectionViewportPosition(column), row.area.top(),
-                          m_header->sectionSize(column), row.area.height());
+        const QRect whole = sectionRect(column, row.area.top());
         const QRect area = visualRect(cell);
         if (column == KeyTreeModel::NameColumn) {
             const QRect branches = isRightToLeft() ? whole.adjusted(area.right() + 1 - whole.left(), 0, 0, 0)

@@ -19,6 +19,11 @@ namespace etcdscope {
 class KeySelection;
 class KeyTreeModel;
 
+// Widths of the sidebar, in pixels.
+inline constexpr int sidebarWidth = 320;
+inline constexpr int minColumnsWidth = 520; ///< a narrower tree or list of results has no columns
+inline constexpr int wideSidebarWidth = 640;
+
 /// The tree of keys. What it does costs nothing for a row that is not on screen, so that a directory may hold
 /// a million: all rows are equally high, lines are computed (ExpandedRows) instead of laid out, selections
 /// are ranges (KeySelection).
@@ -45,6 +50,9 @@ public:
     [[nodiscard]] KeyTreeModel &keys() const { return m_model; }
     [[nodiscard]] KeySelection &selectedKeys() const { return *m_selection; }
 
+    /// Whether the names have the whole width. The header keeps its columns for when the tree is wider.
+    [[nodiscard]] bool isCompact() const;
+
     [[nodiscard]] bool isExpanded(const QModelIndex &index) const;
     /// Asks the model for the rows of the directory. Nothing happens for a key. If the directory is one of
     /// several selected rows, the rows that appear are selected too.
@@ -64,6 +72,8 @@ public:
     void setJoinsDirectories(bool joins);
     /// The names of the directories that share the line of this one, from the outermost; empty when none do.
     [[nodiscard]] QString namesBefore(const QModelIndex &index) const;
+    /// The names of the rows that are being painted, with those of namesBefore().
+    [[nodiscard]] const QStringList &namesOnScreen() const;
     /// The first of the directories that share the line of `index`.
     [[nodiscard]] QModelIndex outermostOnLine(QModelIndex index) const;
     /// The last of them, which is painted and stands for the line.
@@ -86,6 +96,9 @@ public:
     bool reveal(const QByteArray &key, bool names = false);
     /// Selects those of `rows` that are loaded, and opens the folders above them. The current row stays.
     void selectRows(const QList<KeyTarget> &rows);
+
+    /// Selects the row after the current one, which was deleted, or else the row before it.
+    void selectNeighbour();
 
     /// The width in pixels that the cells on screen need in this column.
     [[nodiscard]] int widthOnScreen(int column, bool withFolders) const;
@@ -175,6 +188,8 @@ private:
     [[nodiscard]] int topOfLine(int line) const { return line * m_rowHeight - m_offset; }
     [[nodiscard]] int lastLineOnScreen() const;
     [[nodiscard]] int greatestOffset() const;
+    /// The place of a column on a line, with its indentation; empty if the column is not shown.
+    [[nodiscard]] QRect sectionRect(int column, int top) const;
     [[nodiscard]] int indentationOf(const QModelIndex &index) const;
     /// The sign that opens and closes the directory on this line.
     [[nodiscard]] QRect branchRect(const QModelIndex &index) const;
@@ -221,6 +236,7 @@ private:
     bool m_extending = false;
     bool m_removing = false;
     std::optional<QPoint> m_hover;
+    mutable QStringList m_namesOnScreen; // read once for each painting, and only if a name is cut
     QString m_typed;
     QElapsedTimer m_sinceTyped;
 };

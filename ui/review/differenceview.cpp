@@ -6,7 +6,6 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/pageframe.h"
@@ -196,8 +195,6 @@ void DifferenceView::arrangeHalves()
     // Rows of height needed to put the diff below the list: six keys, three diff lines, headers, an alert.
     constexpr int minStackedRows = 20;
     const bool isWide = width() >= minWideWidth;
-    if (auto *const fullWidth = m_review->findChild<FullWidthButton *>())
-        fullWidth->setVisible(isWide);
     const bool isLow = height() < minStackedRows * listRowHeight(fontMetrics());
     constexpr int minTitleDigits = 10; // the diff's title shrinks to one word
     const bool fitsBoth = width() > m_filterRow->minimumSizeHint().width() + m_halves->handleWidth() +

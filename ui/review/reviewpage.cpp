@@ -8,7 +8,6 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
@@ -50,7 +49,6 @@ ReviewPage::ReviewPage(QWidget *parent)
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     head->parts().addWidget(m_title, 1);
     head->parts().addWidget(m_copy);
-    head->parts().addWidget(new FullWidthButton(this));
     head->parts().addLayout(newSegments(
         *m_manner, {{tr("Unified"), "reviewUnified"}, {tr("Side by Side"), "reviewSideBySide"}}, this));
     m_pager->parts().addWidget(m_place, 1);

@@ -27,6 +27,8 @@ enum class Glyph {
     Playground,
     Folder,
     File,
+    Braces,
+    Lines,
     Plug,
     Refresh,
     Locked,

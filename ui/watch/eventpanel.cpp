@@ -19,7 +19,6 @@
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/headersort.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/namefit.h"
@@ -102,7 +101,6 @@ EventPanel::EventPanel(const EventLog &log, const QList<MessageBar *> &notices, 
     m_head->parts().addSpacing(16); // or the star would look like the icon of the count
     m_head->parts().addWidget(m_count, 1);
     m_head->parts().addWidget(m_follow);
-    m_view->addTool(new FullWidthButton(this));
     auto *const parts = new QSplitter(Qt::Vertical, this);
     parts->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     parts->addWidget(m_table);

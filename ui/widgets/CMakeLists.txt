@@ -55,8 +55,6 @@ etcdscope_room(
   formlayout.h
   framerow.cpp
   framerow.h
-  fullwidthbutton.cpp
-  fullwidthbutton.h
   glyphs.cpp
   glyphs.h
   groupedlist.cpp

@@ -31,6 +31,32 @@ ListAndPage::ListAndPage(const QString &name, QWidget *list, QWidget *page, QWid
     arrange();
 }
 
+ListAndPage *ListAndPage::around(const QWidget &part)
+{
+    ListAndPage *parts = nullptr;
+    for (QWidget *above = part.parentWidget(); above && !parts; above = above->parentWidget())
+        parts = qobject_cast<ListAndPage *>(above);
+    return parts;
+}
+
+void ListAndPage::setListWidth(int width)
+{
+    m_splitter->setStretchFactor(0, 0);
+    m_splitter->setSizes({width, m_leastPage}); // the page stretches
+}
+
+int ListAndPage::maxListWidth() const
+{
+    return width() - m_splitter->handleWidth() - m_leastPage;
+}
+
+void ListAndPage::hideList()
+{
+    turnToPage();
+    m_isFullWidth = true;
+    arrange();
+}
+
 QSize ListAndPage::sizeHint() const
 {
     return m_splitter->sizeHint();
@@ -50,7 +76,7 @@ bool ListAndPage::event(QEvent *event)
 
 void ListAndPage::resizeEvent(QResizeEvent *event)
 {
-    const bool isNarrow = width() < m_leastList + m_splitter->handleWidth() + m_leastPage;
+    const bool isNarrow = maxListWidth() < m_leastList;
     if (m_isNarrow != isNarrow) {
         m_isNarrow = isNarrow;
         if (const QWidget *const focus = window()->focusWidget(); isNarrow && isAncestorOf(focus))
@@ -64,10 +90,8 @@ void ListAndPage::resizeEvent(QResizeEvent *event)
 
 void ListAndPage::turnTo(bool page)
 {
-    if (!page && std::exchange(m_isFullWidth, false)) { // the user asks for the list
+    if (!page && std::exchange(m_isFullWidth, false)) // the user asks for the list
         arrange();
-        emit fullWidthChanged();
-    }
     if (m_showsPage == page)
         return;
     m_showsPage = page;
@@ -87,18 +111,14 @@ void ListAndPage::setListAlone(bool isAlone)
     emit coversListChanged();
 }
 
-void ListAndPage::setFullWidth(QWidget &part, bool isFullWidth)
+void ListAndPage::setFullWidth(QWidget &part)
 {
-    ListAndPage *parts = nullptr;
-    for (QWidget *above = &part; above && !parts; above = above->parentWidget())
-        parts = qobject_cast<ListAndPage *>(above);
+    ListAndPage *const parts = around(part);
     if (!parts)
         return;
     parts->m_wideParts.removeIf([&part](const QWidget *wide) { return !wide || wide == &part; });
-    if (isFullWidth) {
-        parts->m_wideParts.append(&part);
-        part.installEventFilter(parts);
-    }
+    parts->m_wideParts.append(&part);
+    part.installEventFilter(parts);
     parts->updateFullWidth();
 }
 
@@ -114,10 +134,8 @@ void ListAndPage::updateFullWidth()
 {
     const bool isFullWidth = std::ranges::any_of(
         std::as_const(m_wideParts), [this](const QWidget *wide) { return wide && wide->isVisibleTo(this); });
-    if (std::exchange(m_isFullWidth, isFullWidth) == isFullWidth)
-        return;
-    arrange();
-    emit fullWidthChanged();
+    if (std::exchange(m_isFullWidth, isFullWidth) != isFullWidth)
+        arrange();
 }
 
 void ListAndPage::arrange()

@@ -19,6 +19,15 @@ public:
     /// Takes both parts. `name` is the object name of the splitter, under which its state is remembered.
     ListAndPage(const QString &name, QWidget *list, QWidget *page, QWidget *parent = nullptr);
 
+    /// Returns the innermost one that contains `part`, or null.
+    [[nodiscard]] static ListAndPage *around(const QWidget &part);
+
+    /// Makes the list so many pixels wide. It keeps that width when the window is resized.
+    void setListWidth(int width);
+    /// The width that the page can leave to the list.
+    [[nodiscard]] int maxListWidth() const;
+    /// Gives the page the whole width, until turnToList().
+    void hideList();
     /// Sets the widths that both parts need to stand side by side, in pixels.
     void setLeastWidths(int list, int page);
     [[nodiscard]] QSplitter &splitter() const { return *m_splitter; }
@@ -39,7 +48,7 @@ public:
 
     /// While `part` is shown, the page that contains it has the whole width. `part` must be inside the page
     /// of a ListAndPage already; otherwise nothing happens.
-    static void setFullWidth(QWidget &part, bool isFullWidth = true);
+    static void setFullWidth(QWidget &part);
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
@@ -47,7 +56,6 @@ public:
 signals:
     /// Also emitted when showsOnlyList() changes with the width or with setListAlone().
     void coversListChanged();
-    void fullWidthChanged();
 
 protected:
     bool event(QEvent *event) override;

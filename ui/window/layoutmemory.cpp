@@ -57,10 +57,21 @@ template<class Part> void saveParts(const QWidget &root, QSettings &settings)
     }
 }
 
+/// Earlier releases have saved the split of the Keys page even if the user never moved it.
+bool isFormerDefaultSplit(const QByteArray &state)
+{
+    QDataStream in(state);
+    in.skipRawData(2 * 4); // marker and version
+    QList<int> sizes;
+    in >> sizes;
+    return sizes == QList{584, 636} || sizes == QList{420, 620};
+}
+
 void restorePart(QSplitter &splitter, const QString &name, const QSettings &settings)
 {
-    if (settings.contains(name))
-        splitter.restoreState(settings.value(name).toByteArray());
+    const QByteArray state = settings.value(name).toByteArray();
+    if (!state.isEmpty() && !(name == QLatin1String("keysSplitter") && isFormerDefaultSplit(state)))
+        splitter.restoreState(state);
 }
 
 /// How many sections a result of QHeaderView::saveState() has. A header adapts a state to its own model, and

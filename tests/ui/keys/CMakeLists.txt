@@ -46,6 +46,7 @@ etcdscope_test_classes(
   resultlist
   searchreadings
   searchresults
+  sidebar
   treehabits
   treerows
   treeselection

@@ -5,6 +5,7 @@
 #include "core/models/keytreemodel.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/hexview.h"
+#include "ui/widgets/listandpage.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/tablocation.h"
 
@@ -48,9 +49,15 @@ void KeysFixture::open()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(workspace);
     m_window->resize(1100, 700);
+    setSidebarWidth(minColumnsWidth);
     m_window->show();
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+}
+
+void KeysFixture::setSidebarWidth(int pixels) const
+{
+    ListAndPage::around(*tree())->setListWidth(pixels);
 }
 
 void KeysFixture::show()

@@ -38,6 +38,9 @@ public:
     /// Shows the window, loads the keys and waits until they are live.
     void show();
 
+    /// After open(), the sidebar is just wide enough for its columns.
+    void setSidebarWidth(int pixels) const;
+
     /// Of several of this name the one that is shown.
     template<class T> [[nodiscard]] T *find(const char *name) const
     {

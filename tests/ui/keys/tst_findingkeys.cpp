@@ -283,7 +283,7 @@ void TestFindingKeys::valuesAreFoundOnRequest()
 {
     search(QStringLiteral("LIMIT"));
     QTRY_COMPARE(found().size(), 2);
-    f->find<QToolButton>("searchValues")->click();
+    f->find<QAbstractButton>("searchValues")->click();
     QTRY_COMPARE(found().join(u' '), QStringLiteral("/config/payments/limits.json /config/payments/owners "
                                                     "/config/shop/banner /config/shop/rate-limit"));
     QTRY_COMPARE(note(), QStringLiteral("2 name(s) and 2 value(s) match"));
@@ -314,9 +314,7 @@ void TestFindingKeys::aNarrowFieldKeepsRoomForItsText()
     search(QStringLiteral("limit"));
     QTRY_VERIFY(f->isShown("searchOptions"));
     QTRY_VERIFY(f->find<QLineEdit>("keyFilter")->width() > 140);
-    f->find<QToolButton>("searchOptions")->click();
-    QApplication::activePopupWidget()->actions().last()->trigger();
-    QApplication::activePopupWidget()->close();
+    f->click("searchValues");
     QTRY_COMPARE(found().size(), 4);
 }
 
@@ -335,7 +333,7 @@ void TestFindingKeys::furtherColumnsLeaveTheKeysTheirRoom()
 void TestFindingKeys::manyMatchesLeaveTheWindowItsSize()
 {
     const int smallest = f->window().minimumSizeHint().height();
-    f->find<QToolButton>("searchValues")->click();
+    f->find<QAbstractButton>("searchValues")->click();
     search(QStringLiteral("a"));
     QTRY_VERIFY(found().size() > 3'000);
     QTRY_VERIFY(f->find<QAbstractItemView>("searchResults")->height() > 100);
@@ -345,7 +343,7 @@ void TestFindingKeys::manyMatchesLeaveTheWindowItsSize()
 
 void TestFindingKeys::aStoppedSearchInValuesSaysHowFarItCameAndGoesOn()
 {
-    f->find<QToolButton>("searchValues")->click();
+    f->find<QAbstractButton>("searchValues")->click();
     search(QStringLiteral("value 2999"));
     // The values are searched after the names. QTRY_VERIFY looks too rarely, and could miss the whole search.
     QVERIFY(QTest::qWaitFor([this] { return f->isShown("searchStop"); }, 30'000));
@@ -364,7 +362,7 @@ void TestFindingKeys::aStoppedSearchInValuesSaysHowFarItCameAndGoesOn()
 
 void TestFindingKeys::theArrowsLeadFromNamesToValues()
 {
-    f->find<QToolButton>("searchValues")->click();
+    f->find<QAbstractButton>("searchValues")->click();
     search(QStringLiteral("limit"));
     QTRY_COMPARE(found().size(), 4);
     f->press(Qt::Key_Down);
@@ -378,7 +376,7 @@ void TestFindingKeys::theArrowsLeadFromNamesToValues()
 
 void TestFindingKeys::aSearchInValuesLeavesTheWindowTime()
 {
-    f->find<QToolButton>("searchValues")->click();
+    f->find<QAbstractButton>("searchValues")->click();
     QTimer heartbeat;
     QElapsedTimer since;
     qint64 longest = 0;

@@ -300,8 +300,7 @@ void TestKeyCreation::deletingAsksWithTheSafeButtonAndCompares()
     QCOMPARE(condition.number, 2);
     QTRY_VERIFY(
         f->messages.contains(QStringLiteral("Deleted at revision %1: /app/a").arg(f->store->revision())));
-    QTRY_VERIFY(f->isShown("keyNotice"));
-    QCOMPARE(f->find<EmptyView>("keyNotice")->title(), QStringLiteral("Key deleted"));
+    QVERIFY(f->workspace->current().key() != "/app/a");
 }
 
 void TestKeyCreation::deletingDoesNothingWhenTheKeyWasChangedMeanwhile()

@@ -126,6 +126,7 @@ private slots:
     void aLongKeyDoesNotMoveTheValues()
     {
         f->window().resize(1'900, 700);
+        f->setSidebarWidth(900);
         QHeaderView &head = *f->tree()->header();
         QVERIFY(f->tree()->reveal("/app/a"));
         QTRY_VERIFY(head.sectionSize(KeyTreeModel::ValueColumn) > 200);
@@ -151,6 +152,7 @@ private slots:
     void aFolderLabelRunsOnIntoEmptyCells()
     {
         f->window().resize(1'900, 700);
+        f->setSidebarWidth(900);
         const QByteArray folder = '/' + QByteArray(90, 'W') + '/';
         f->store->put(folder + 'a', "1");
         f->store->put(folder + 'b', "2");
@@ -190,7 +192,7 @@ private slots:
     void searchInValuesIsAnAction()
     {
         f->action("keys.searchValues")->trigger();
-        QVERIFY(f->find<QToolButton>("searchValues")->isChecked());
+        QVERIFY(f->find<QAbstractButton>("searchValues")->isChecked());
         QTRY_VERIFY(f->find<QLineEdit>("keyFilter")->hasFocus());
     }
 

@@ -82,14 +82,13 @@ private slots:
         ETCDSCOPE_SOON(textOf("historyRows").contains("- old\n+ new"));
         QVERIFY(w->select("historyTable", "+ Created") && w->trigger("historyCompare"));
         ETCDSCOPE_SOON(textOf("historyRows").contains("- old\n+ new"));
-        QVERIFY(w->click("fullWidth") && !w->has("keyTree") && w->click("historyBack") && w->has("keyTree"));
-        QVERIFY(edit("/a", "newer") && w->trigger("keys.save") && w->click("fullWidth") &&
+        QVERIFY(w->trigger("keys.sidebar") && !w->has("keyTree") && w->trigger("keys.sidebar") &&
+                w->has("keyTree"));
+        QVERIFY(edit("/a", "newer") && w->trigger("keys.save") && w->trigger("keys.sidebar") &&
                 !w->has("keyTree"));
         ETCDSCOPE_SOON(textOf("diffRows").contains("- new\n+ newer"));
-        QVERIFY(w->click("saveStage") && w->has("keyTree") && w->trigger("view.changes"));
+        QVERIFY(w->click("saveStage") && w->trigger("view.changes"));
         ETCDSCOPE_SOON(textOf("reviewRows").contains("- new\n+ newer"));
-        QVERIFY(w->click("fullWidth") && !w->has("stageList"));
-        QVERIFY(w->trigger("view.keys") && w->trigger("view.changes") && w->has("stageList"));
     }
 };
 

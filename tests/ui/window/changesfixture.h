@@ -74,7 +74,11 @@ protected:
         if (!w->trigger("view.keys") || !w->trigger("keys.goto"))
             return false;
         QTest::keyClicks(w->window.focusWidget(), QString::fromLatin1(key));
-        QTest::keyClick(w->window.focusWidget(), Qt::Key_Return);
+        // Enter alone would open a key with a longer name, if the watch has not brought this one yet.
+        const bool isKey =
+            key.startsWith('/') && !key.endsWith('/') && !keys().index().findDirectory(QByteArray(key + '/'));
+        QTest::keyClick(w->window.focusWidget(), Qt::Key_Return,
+                        isKey ? Qt::ControlModifier : Qt::NoModifier);
         const OpenKey &open = w->view->findChild<KeysWorkspace *>()->current();
         return key.endsWith('/') ||
                QTest::qWaitFor([&] { return open.key() == key && open.state() != OpenKey::State::Reading; },

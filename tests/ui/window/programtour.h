@@ -152,7 +152,6 @@ protected:
         QVERIFY(trigger("keys.filter"));
         QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("user"));
         look("a search");
-        // In a narrow field a menu stands for this button.
         for (QWidget *const button : m_view->findChildren<QWidget *>(QStringLiteral("searchValues"))) {
             if (button->parentWidget()->isVisible())
                 QVERIFY(QMetaObject::invokeMethod(button, "click"));

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
+#include "ui/widgets/listandpage.h"
 #include "ui/window/layoutmemory.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QApplication>
 #include <QSettings>
+#include <QSplitter>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QToolButton>
@@ -18,6 +20,7 @@ class TestLayoutMemory : public QObject
 
 private slots:
     void modesAreRememberedWhereTheyAskForIt();
+    void onlyAChosenSplitReplacesTheSidebar();
 };
 
 namespace {
@@ -63,6 +66,25 @@ void TestLayoutMemory::modesAreRememberedWhereTheyAskForIt()
     QVERIFY(mode->isChecked());
     QVERIFY(!offMode->isChecked());
     QVERIFY(!other->isChecked());
+}
+
+void TestLayoutMemory::onlyAChosenSplitReplacesTheSidebar()
+{
+    const QTemporaryDir folder;
+    QSettings settings(folder.filePath(QStringLiteral("settings.ini")), QSettings::IniFormat);
+    for (const bool isChosen : {false, true}) {
+        ListAndPage before(QStringLiteral("keysSplitter"), new QWidget, new QWidget);
+        if (isChosen)
+            before.splitter().setSizes({450, 770});
+        saveLayout(before, settings);
+        auto *const list = new QWidget;
+        ListAndPage after(QStringLiteral("keysSplitter"), list, new QWidget);
+        after.setListWidth(320);
+        restoreLayout(after, settings);
+        after.resize(1'400, 600);
+        after.show();
+        QTRY_COMPARE(list->width(), isChosen ? 450 : 320);
+    }
 }
 
 ETCDSCOPE_TEST_MAIN(TestLayoutMemory, QApplication)

@@ -350,6 +350,7 @@ private slots:
 
     void aHeaderOfTheTreeLeadsToTheSortedTable()
     {
+        view().findChild<QAction *>(u"keys.widen"_s)->trigger();
         click("/sorted/b");
         ETCDSCOPE_SOON(
             view().tree().header()->isVisible()); // the line about the loading has its place at first

@@ -178,7 +178,7 @@ private slots:
                  u"Undo · Redo | Cut · Copy · Paste · Select All | Search Keys · Replace in Keys… | "
                  u"Find in Value · Replace in Value | Format JSON · Lines ▸"_s);
         QCOMPARE(entriesOf(menuOfBar(MainMenu::View)),
-                 u"Reload | Show Values in List · Columns ▸ · Collapse All | "
+                 u"Reload | Show Sidebar · Show Values in List · Columns ▸ · Collapse All | "
                  u"Word Wrap · Show Whitespace · Folding ▸ | Zoom ▸ | Reveal Secrets · Secret Patterns… | "
                  u"Requests · Theme ▸"_s);
         QCOMPARE(entriesOf(menuOfBar(MainMenu::Key)),

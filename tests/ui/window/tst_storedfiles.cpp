@@ -223,6 +223,10 @@ private slots:
         ETCDSCOPE_SOON(view.findChild<KeysWorkspace *>()->current().key() == "/shop/eu/a");
         QVERIFY(keyTree(view)->openDirectories(10).contains("/users/"));
 
+        // These users never moved the splitter, so they get the sidebar.
+        ETCDSCOPE_SOON(keyTree(view)->width() == sidebarWidth);
+        view.findChild<QAction *>(u"keys.widen"_s)->trigger();
+        ETCDSCOPE_SOON(!keyTree(view)->isCompact());
         QHeaderView *const header = keyTree(view)->header();
         header->showSection(KeyTreeModel::RevisionColumn);
         QTEST(header->sectionSize(KeyTreeModel::RevisionColumn), "revisionWidth");

@@ -61,6 +61,11 @@ void MatchModel::setVisibleRows(int first, int last)
     m_results.setVisibleRows(first, last);
 }
 
+bool MatchModel::showsValues() const
+{
+    return m_results.showsValues();
+}
+
 ResultModel::Order MatchModel::sortOrder() const
 {
     const std::optional<QueryLayout> &layout = m_results.order();
@@ -78,12 +83,10 @@ void MatchModel::sortBy(int column)
 void MatchModel::setColumnRules(ColumnPolicy &columns, int width) const
 {
     constexpr int minValueWidth = 12;
-    constexpr int roomyWidth = 60; // from this table width on, the value column keeps at least a third
     constexpr int namePadding = 5; // for the indent and the dot of an unsaved edit
     if (!m_results.hasMatches() && rowCount() > 0)
         return; // the rows are still from the previous search, so keep the column widths
-    const int maxNameWidth = width < roomyWidth ? width - minValueWidth : width * 2 / 3;
-    const int nameWidth = std::max(width / 2, std::min(m_longestName + namePadding, maxNameWidth));
+    const int nameWidth = std::max(width / 2, std::min(m_longestName + namePadding, width - minValueWidth));
     const bool hasValues = m_results.showsValues();
     columns.setRules({{.min = nameWidth, .max = hasValues ? 0 : ColumnRule::unlimited},
                       {.min = minValueWidth - 2, .max = ColumnRule::unlimited, .isWanted = hasValues}});

@@ -24,6 +24,7 @@ public:
     [[nodiscard]] int rowOf(const Mark &mark) const override;
     void setVisibleRows(int first, int last) override;
 
+    [[nodiscard]] bool showsValues() const override;
     [[nodiscard]] Order sortOrder() const override;
     void sortBy(int column) override;
     void setColumnRules(ColumnPolicy &columns, int width) const override;

@@ -80,6 +80,14 @@ void ResultBar::setScope(const ResultScope &scope)
         updateButtons();
 }
 
+void ResultBar::addLink(QPushButton &link)
+{
+    m_link = &link;
+    link.setAutoDefault(false);
+    setButtonRole(link, ButtonRole::Link);
+    parts().addWidget(&link);
+}
+
 void ResultBar::setWriteRefusal(const QString &refusal)
 {
     m_writeRefusal = refusal;
@@ -184,8 +192,8 @@ void ResultBar::hideOverflowingButtons()
     const QMargins margins = parts().contentsMargins();
     int room = width() - margins.left() - margins.right() - m_label->sizeHint().width() -
                m_more->sizeHint().width() - parts().spacing();
-    if (!m_selectAll->isHidden())
-        room -= m_selectAll->sizeHint().width() + parts().spacing();
+    for (const QPushButton *const link : {m_selectAll, m_link})
+        room -= link && !link->isHidden() ? link->sizeHint().width() + parts().spacing() : 0;
     for (const auto &[action, button] : std::as_const(m_buttons)) {
         room -= button->sizeHint().width() + parts().spacing();
         button->setVisible(room >= 0);

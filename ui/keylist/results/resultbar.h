@@ -32,6 +32,8 @@ public:
     /// Makes this the bar of a folder. Its buttons then trigger these actions, and are available when they
     /// are.
     void useActions(const QHash<ResultAction, QAction *> &actions);
+    /// Puts `link` at the end of the bar, where it stays visible.
+    void addLink(QPushButton &link);
     void setScope(const ResultScope &scope);
     [[nodiscard]] const ResultScope &scope() const { return m_scope; }
     /// Sets the reason why writes are refused, which disables Delete. Empty = writes are allowed.
@@ -64,6 +66,7 @@ private:
     QPushButton *m_selectAll;
     QList<std::pair<ResultAction, QPushButton *>> m_buttons;
     QWidget *m_more = nullptr;
+    QPushButton *m_link = nullptr;
 };
 
 } // namespace etcdscope

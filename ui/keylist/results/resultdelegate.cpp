@@ -2,8 +2,9 @@
 #include "ui/keylist/results/resultdelegate.h"
 
 #include "core/models/keytreemodel.h"
-#include "ui/keylist/results/resultmodel.h"
+#include "ui/keylist/results/resulttable.h"
 #include "ui/widgets/maskframe.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 
 #include <QPainter>
@@ -11,7 +12,6 @@
 #include <QTextLayout>
 
 #include <algorithm>
-#include <utility>
 
 namespace etcdscope {
 
@@ -76,11 +76,18 @@ MarkedText withFirstMarkInView(MarkedText line, qsizetype characters)
     return line;
 }
 
-/// Paints the text with its marks in bold on a background, and its beginning muted. Returns its width.
+/// Paints the text of `cell` with its marks in bold on a background, and its beginning muted. Returns its
+/// width.
 int paintMarked(QPainter &painter, const QStyleOptionViewItem &item, const QRect &place,
-                const MarkedText &text, int mutedLength)
+                const QModelIndex &cell)
 {
-    const QString cut = QFontMetrics(item.font).elidedText(text.text, item.textElideMode, place.width());
+    const QFontMetrics metrics(item.font);
+    const int mutedLength = cell.data(ResultModel::MutedLengthRole).toInt();
+    MarkedText text{cell.data().toString(), cell.data(ResultModel::MarksRole).value<QList<TextRange>>()};
+    if (cell.column() > 0)
+        text = withFirstMarkInView(text, place.width() / std::max(1, metrics.averageCharWidth()));
+    const QString cut = cell.column() > 0 ? metrics.elidedText(text.text, Qt::ElideRight, place.width())
+                                          : fitName(item, text.text, metrics, place.width());
     const MarkedText shown = cutInTheMiddle(text.text, cut, text.marks);
     const QPalette::ColorGroup group = !item.state.testFlag(QStyle::State_Enabled) ? QPalette::Disabled
                                        : item.state.testFlag(QStyle::State_Active) ? QPalette::Normal
@@ -117,6 +124,13 @@ MarkedText cutInTheMiddle(const QString &text, const QString &cut, const QList<T
         return {text, marks};
     const auto differ = std::mismatch(cut.begin(), cut.end(), text.begin(), text.end());
     const qsizetype head = differ.first - cut.begin();
+    // If there are several gaps, map the marks through the first one, and then through the others.
+    if (const QString rest = cut.mid(head + 1); rest.contains(u'…') && !text.endsWith(rest)) {
+        if (const qsizetype resume = text.indexOf(rest.section(u'…', 0, 0), head + 2); resume > 0) {
+            const QString shorter = cut.first(head + 1) + text.sliced(resume);
+            return cutInTheMiddle(shorter, cut, cutInTheMiddle(text, shorter, marks).marks);
+        }
+    }
     const qsizetype tail = std::max<qsizetype>(0, cut.size() - head - 1); // characters after the ellipsis
     const qsizetype tailBegin = text.size() - tail;
     const auto placeOf = [&](qsizetype at, bool isEnd) {
@@ -157,16 +171,16 @@ void ResultDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
                            const QModelIndex &index) const
 {
     constexpr int dotSize = 8;
-    const auto &model = static_cast<const ResultModel &>(*index.model());
+    const auto &table = static_cast<const ResultTable &>(*parent());
+    const ResultModel &model = table.results();
     QStyleOptionViewItem item = option;
     if (!item.state.testFlag(QStyle::State_Enabled)) // a disabled row is unreadable if painted selected
         item.state.setFlag(QStyle::State_Selected, false);
     if (model.isGroupHeader(index.row()))
         return paintGroupHead(*painter, item, index.siblingAtColumn(0), model.isFolded(index.row()));
-    const auto marks = index.data(ResultModel::MarksRole).value<QList<TextRange>>();
-    const int mutedLength = index.data(ResultModel::MutedLengthRole).toInt();
     const bool isKey = index.column() == 0;
-    if (!isKey && marks.isEmpty() && mutedLength == 0)
+    if (!isKey && index.data(ResultModel::MutedLengthRole).toInt() == 0 &&
+        index.data(ResultModel::MarksRole).value<QList<TextRange>>().isEmpty())
         return QStyledItemDelegate::paint(painter, item, index);
 
     initStyleOption(&item, index);
@@ -177,16 +191,17 @@ void ResultDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
                       .adjusted(margin, 0, -margin - (hasDraft ? 2 * dotSize : 0), 0);
     if (isKey)
         place.setLeft(item.rect.left() + m_indent);
-    MarkedText text{std::exchange(item.text, {}), marks};
-    if (isKey)
-        item.textElideMode = Qt::ElideMiddle;
-    else
-        text = withFirstMarkInView(text,
-                                   place.width() / std::max(1, QFontMetrics(item.font).averageCharWidth()));
+    item.text.clear();
     style.drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
     painter->save();
     painter->setClipRect(item.rect, Qt::IntersectClip);
-    const int width = paintMarked(*painter, item, place, text, mutedLength);
+    if (table.hasTwoLines()) {
+        constexpr int padding = 4;
+        place.setTop(item.rect.top() + padding);
+        place.setHeight(item.rect.height() / 2 - padding);
+        paintMarked(*painter, item, place.translated(0, place.height()), index.siblingAtColumn(1));
+    }
+    const int width = paintMarked(*painter, item, place, index);
     if (hasDraft) {
         painter->setRenderHint(QPainter::Antialiasing);
         painter->setPen(Qt::NoPen);

@@ -7,13 +7,14 @@
 
 namespace etcdscope {
 
-/// Maps `marks` from `text` to `cut`, which is the same text as elided by QFontMetrics. The ellipsis is
+/// Maps `marks` from `text` to `cut`, which is the same text as elided by fitName(). An ellipsis is
 /// marked if any of the elided text was.
 [[nodiscard]] MarkedText cutInTheMiddle(const QString &text, const QString &cut,
                                         const QList<TextRange> &marks);
 
 /// Paints the rows of a ResultModel: cells with their marks, and the head of a group across all columns. As
-/// in the tree, a key shows that it has an unsaved edit, is staged, or has just changed.
+/// in the tree, a key shows that it has an unsaved edit, is staged, or has just changed. Its parent must be
+/// the ResultTable.
 class ResultDelegate final : public QStyledItemDelegate
 {
     Q_DISABLE_COPY_MOVE(ResultDelegate)

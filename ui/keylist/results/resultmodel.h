@@ -55,6 +55,7 @@ public:
     [[nodiscard]] virtual bool isFolded(int /*head*/) const { return false; }
     virtual void setFolded(int /*head*/, bool /*isFolded*/) {}
 
+    [[nodiscard]] virtual bool showsValues() const { return true; }
     [[nodiscard]] virtual Order sortOrder() const = 0;
     /// Sorts in ascending order. The same column again reverses the order.
     virtual void sortBy(int column) = 0;

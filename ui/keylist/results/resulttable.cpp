@@ -4,6 +4,7 @@
 #include "ui/keylist/results/resultdelegate.h"
 #include "ui/keylist/search/shownrows.h"
 #include "ui/widgets/columnpolicy.h"
+#include "ui/widgets/framerow.h"
 
 #include <QContextMenuEvent>
 #include <QGuiApplication>
@@ -51,10 +52,27 @@ ResultTable::ResultTable(ResultModel &model, int indent, QWidget *parent)
     connect(this, &QAbstractItemView::doubleClicked, this, &ResultTable::chooseCurrent);
 }
 
+void ResultTable::setCompact(bool isCompact)
+{
+    horizontalHeader()->setHidden(isCompact);
+    updateColumnRules();
+}
+
+bool ResultTable::hasTwoLines() const
+{
+    return horizontalHeader()->isHidden() && m_model.showsValues();
+}
+
 void ResultTable::updateColumnRules()
 {
     ColumnPolicy &columns = *ColumnPolicy::of(*this);
-    m_model.setColumnRules(columns, columns.digitsIn(maximumViewportSize().width()));
+    if (horizontalHeader()->isHidden())
+        columns.setRules({{.max = ColumnRule::unlimited}, {.isWanted = false}});
+    else
+        m_model.setColumnRules(columns, columns.digitsIn(maximumViewportSize().width()));
+    const int height = (hasTwoLines() ? 2 : 1) * listRowHeight(fontMetrics());
+    if (height != verticalHeader()->defaultSectionSize()) // setting it touches every row
+        verticalHeader()->setDefaultSectionSize(height);
 }
 
 void ResultTable::resizeEvent(QResizeEvent *event)
@@ -136,6 +154,11 @@ void ResultTable::selectAdjacentKey(bool forward, const QByteArray &from)
     }
     selectionModel()->setCurrentIndex(m_model.index(row, 0),
                                       QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+}
+
+void ResultTable::selectNeighbour()
+{
+    selectAdjacentKey(!selectionModel()->isSelected(m_model.index(m_model.rowCount() - 1, 0)));
 }
 
 bool ResultTable::selectKeys(const QByteArrayList &keys)

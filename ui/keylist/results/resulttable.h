@@ -29,6 +29,9 @@ public:
     ResultTable(ResultModel &model, int indent, QWidget *parent);
 
     [[nodiscard]] ResultModel &results() const { return m_model; }
+    /// A compact list has no columns. Each row has the key, and below it the second cell.
+    void setCompact(bool isCompact);
+    [[nodiscard]] bool hasTwoLines() const;
     [[nodiscard]] QByteArray currentKey() const; ///< empty on a group header
     /// The current key if it is selected, or else the first selected one. Empty if there is none.
     [[nodiscard]] QByteArray highlightedKey() const;
@@ -41,6 +44,8 @@ public:
     /// Selects the next or previous key, and wraps around at the ends. If all groups are folded, it moves
     /// between their headers. Without a current row, it starts at the key `from`.
     void selectAdjacentKey(bool forward, const QByteArray &from = {});
+    /// Selects the key after the current one, which was deleted, or else the key before it.
+    void selectNeighbour();
     /// Selects those of `keys` that are listed, and returns whether all are. It is no move of the user.
     bool selectKeys(const QByteArrayList &keys);
     /// Selects the current or the first row, unless the user has selected one.

@@ -7,7 +7,6 @@
 #include "core/models/searchresults.h"
 #include "ui/keylist/search/conditionsearch.h"
 #include "ui/keylist/search/searchnote.h"
-#include "ui/keylist/search/switchbutton.h"
 #include "ui/query/catalogsample.h"
 #include "ui/query/queryfield.h"
 #include "ui/text/format.h"
@@ -18,8 +17,8 @@
 #include "ui/widgets/plaintext.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QKeyEvent>
-#include <QMenu>
 #include <QSignalBlocker>
 #include <QToolButton>
 #include <QToolTip>
@@ -29,8 +28,6 @@
 namespace etcdscope {
 
 namespace {
-
-constexpr int leastWidthForModes = 375;
 
 /// Widens the search for a DNS name to the keys in which an app stores that name.
 KeyPattern withDnsRecords(const KeyPattern &typed, KeySpace &keys)
@@ -65,6 +62,7 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &results, ConditionSearch &co
     , m_note(new SearchNote(parent))
     , m_field(new QueryField(this))
     , m_controls(new QWidget(this))
+    , m_options(new FrameRow(FrameRow::Kind::Section, parent))
 {
     setObjectName(QStringLiteral("searchBar"));
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
@@ -77,8 +75,12 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &results, ConditionSearch &co
     newRow(this)->addWidget(m_field);
     QHBoxLayout *const line = newRow(m_controls, 2);
     buildModes();
-    for (QToolButton *button : {m_case, m_expression, m_fuzzy, m_values, m_modeMenu})
-        line->addWidget(button);
+    m_options->setObjectName(QStringLiteral("searchOptions"));
+    m_options->parts().setContentsMargins(8, 0, 8, 1);
+    m_options->parts().setSpacing(4);
+    for (QAbstractButton *button : {m_case, m_expression, m_fuzzy, m_values})
+        m_options->parts().addWidget(button);
+    m_options->parts().addStretch(1);
     m_star = m_field->makeSavedQueriesButton(kept, m_controls);
     m_star->installEventFilter(this);
     line->addWidget(m_star);
@@ -116,30 +118,35 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &results, ConditionSearch &co
     updateScope();
 }
 
+QWidget &SearchBar::options() const
+{
+    return *m_options;
+}
+
 void SearchBar::buildModes()
 {
-    m_case = addMode(tr("Aa", "sign on a button: match case"), tr("Match case"), tr("Case-sensitive search"),
-                     "searchMatchCase");
-    m_expression = addMode(tr(".*", "sign on a button: regular expression"), tr("Regular expression"),
-                           tr("Uses Perl syntax. Write bytes that are not UTF-8 as \\x80 to \\xff."),
-                           "searchExpression");
-    m_fuzzy = addMode(tr("≈", "sign on a button: fuzzy search"), tr("Fuzzy"),
+    const auto newButton = [this] {
+        auto *const button = new QToolButton(m_options);
+        button->setAutoRaise(true);
+        return button;
+    };
+    m_case = addMode(newButton(), tr("Aa", "sign on a button: match case"), tr("Match case"),
+                     tr("Case-sensitive search"), "searchMatchCase");
+    m_expression = addMode(
+        newButton(), tr(".*", "sign on a button: regular expression"), tr("Regular expression"),
+        tr("Uses Perl syntax. Write bytes that are not UTF-8 as \\x80 to \\xff."), "searchExpression");
+    m_fuzzy = addMode(newButton(), tr("≈", "sign on a button: fuzzy search"), tr("Fuzzy"),
                       tr("Matches characters in order, with gaps"), "searchFuzzy");
-    m_values =
-        addMode(tr("in values", "on a button: search in values too"), tr("In values"),
-                tr("Also searches the values. This loads them from the cluster."), "searchValues", true);
-    m_values->setProperty("remembered", false); // it reads much
-    m_modeMenu = addMode(QStringLiteral("▾"), tr("Search options"), tr("Match case, regex, search in values"),
-                         "searchOptions");
-    m_modeMenu->setCheckable(false);
-    connect(m_modeMenu, &QToolButton::clicked, this, &SearchBar::showModeMenu);
-    m_clear = addMode({}, tr("Clear Search"), tr("Back to the tree (Esc)"), "searchClear");
+    m_values = addMode(new QCheckBox(m_options), tr("in values", "on a button: search in values too"),
+                       tr("In values"), tr("Also searches the values. This loads them from the cluster."),
+                       "searchValues");
+    m_clear = addMode(newButton(), {}, tr("Clear Search"), tr("Back to the tree (Esc)"), "searchClear");
     m_clear->setCheckable(false);
     m_clear->setFocusPolicy(Qt::NoFocus);
     m_clear->setIcon(glyphIcon(Glyph::Close));
     m_clear->setIconSize(QSize(12, 12));
-    const auto exclude = [this](QToolButton *one, QToolButton *other) {
-        connect(one, &QToolButton::toggled, this, [this, other](bool isOn) {
+    const auto exclude = [this](QAbstractButton *one, QAbstractButton *other) {
+        connect(one, &QAbstractButton::toggled, this, [this, other](bool isOn) {
             if (isOn) {
                 const QSignalBlocker quiet(other); // one search, not two
                 other->setChecked(false);
@@ -149,45 +156,26 @@ void SearchBar::buildModes()
     };
     exclude(m_expression, m_fuzzy);
     exclude(m_fuzzy, m_expression);
-    connect(m_case, &QToolButton::toggled, this, &SearchBar::takeModes);
-    connect(m_values, &QToolButton::toggled, this, [this] {
-        if (isActive())
-            m_address.reset();
-        takeModes();
-    });
-    connect(m_clear, &QToolButton::clicked, this, [this] {
+    connect(m_case, &QAbstractButton::toggled, this, &SearchBar::takeModes);
+    connect(m_values, &QAbstractButton::toggled, this, &SearchBar::takeModes);
+    connect(m_clear, &QAbstractButton::clicked, this, [this] {
         clear();
         emit left();
     });
 }
 
-void SearchBar::showModeMenu()
+QAbstractButton *SearchBar::addMode(QAbstractButton *button, const QString &sign, const QString &name,
+                                    const QString &help, const char *objectName)
 {
-    auto *const menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    for (QToolButton *const mode : {m_case, m_expression, m_fuzzy, m_values}) {
-        QAction *const action = menu->addAction(mode->accessibleName(), mode, &QToolButton::toggle);
-        action->setCheckable(true);
-        action->setChecked(mode->isChecked());
-    }
-    menu->popup(m_modeMenu->mapToGlobal(m_modeMenu->rect().bottomLeft()));
-}
-
-QToolButton *SearchBar::addMode(const QString &sign, const QString &name, const QString &help,
-                                const char *objectName, bool isSwitch)
-{
-    QToolButton *const button = isSwitch ? new SwitchButton(m_controls) : new QToolButton(m_controls);
     button->setObjectName(QLatin1String(objectName));
     button->setText(sign);
     button->setCheckable(true);
-    button->setAutoRaise(true);
     button->setFocusPolicy(Qt::TabFocus);
     button->setFixedHeight(fontMetrics().height() + 6);
     button->setAccessibleName(name);
     button->setAccessibleDescription(help);
     button->setToolTip(plainToolTip(tr("%1: %2", "name of a mode, what it does").arg(name, help)));
-    button->setProperty("remembered", true);
-    button->installEventFilter(this);
+    button->setProperty("remembered", button->inherits("QToolButton")); // "in values" reads much
     return button;
 }
 
@@ -208,12 +196,8 @@ Query SearchBar::exactQuery() const
 
 bool SearchBar::isChoosingReading() const
 {
-    if (m_results.hasMatches())
-        return false;
-    if (m_results.isSearching())
-        return m_reading.canTryNextReading() || reading() != SearchReading::Kind::Exact;
-    return isAddress() && m_reading.canTryNextReading() &&
-           m_results.fullSearch().state() == QuerySearch::State::Reading;
+    return !m_results.hasMatches() && m_results.isSearching() &&
+           (m_reading.canTryNextReading() || reading() != SearchReading::Kind::Exact);
 }
 
 bool SearchBar::isCondition() const
@@ -343,9 +327,9 @@ void SearchBar::takeModes()
 void SearchBar::startSearch()
 {
     QueryText text = m_field->query().text();
-    if (m_address && !std::exchange(text.isLiteral, true))
-        m_field->setOptions(text); // an address names a key
-    const auto check = [](QToolButton *mode, bool isOn) {
+    if (m_address == m_field->text() && !std::exchange(text.isLiteral, true))
+        m_field->setOptions(text); // until the user edits it, an address names a key
+    const auto check = [](QAbstractButton *mode, bool isOn) {
         const QSignalBlocker quiet(mode);
         mode->setChecked(isOn);
     };
@@ -371,6 +355,8 @@ void SearchBar::tryNextReading()
 void SearchBar::searchReading()
 {
     m_query = Query(m_reading.text());
+    if (isCondition() && !m_query.couldBeText())
+        m_address.reset();
     m_field->setInterpretedQuery(reading() == SearchReading::Kind::Exact ? std::nullopt
                                                                          : std::optional(m_query));
     updateLook();
@@ -476,6 +462,8 @@ bool SearchBar::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::KeyPress && watched == m_field)
         return handleKey(*static_cast<QKeyEvent *>(event));
+    if (event->type() == QEvent::FocusOut)
+        keepAddressAsSearch();
     if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut) {
         updateLook();
         QMetaObject::invokeMethod(this, &SearchBar::dropAddress, Qt::QueuedConnection);
@@ -488,6 +476,12 @@ void SearchBar::dropAddress()
 {
     if (m_address && !isActive() && QApplication::focusWidget() && !isAncestorOf(QApplication::focusWidget()))
         clear();
+}
+
+void SearchBar::keepAddressAsSearch()
+{
+    if (isActive() && std::exchange(m_address, std::nullopt))
+        emit changed();
 }
 
 bool SearchBar::handleKey(const QKeyEvent &event)
@@ -511,23 +505,11 @@ bool SearchBar::handleKey(const QKeyEvent &event)
     return false;
 }
 
-/// The modes are there while somebody searches.
 void SearchBar::updateLook()
 {
-    const bool isUsed = !m_field->text().isEmpty() || isAncestorOf(QApplication::focusWidget());
-    const bool hasRoom = width() >= leastWidthForModes;
-    for (QToolButton *button : {m_case, m_expression, m_fuzzy})
-        button->setVisible(isUsed && (hasRoom || button->isChecked()));
-    m_values->setVisible(isUsed && hasRoom); // the results show whether it is on
-    m_modeMenu->setVisible(isUsed && !hasRoom);
-    m_star->setVisible(isUsed);
+    m_options->setVisible(isActive());
+    m_star->setVisible(!m_field->text().isEmpty() || isAncestorOf(QApplication::focusWidget()));
     m_clear->setVisible(!m_field->text().isEmpty());
-}
-
-void SearchBar::resizeEvent(QResizeEvent *event)
-{
-    QWidget::resizeEvent(event);
-    updateLook();
 }
 
 QSize SearchBar::sizeHint() const

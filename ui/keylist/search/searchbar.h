@@ -10,12 +10,13 @@
 
 #include <optional>
 
-class QToolButton;
+class QAbstractButton;
 
 namespace etcdscope {
 
 class CatalogSample;
 class ConditionSearch;
+class FrameRow;
 class KeySpace;
 class Preferences;
 class QueryField;
@@ -23,7 +24,7 @@ class SearchNote;
 class SearchResults;
 
 /// The one field for finding keys. The user types a part of a name or value to search for it, a condition, or
-/// a whole key to go there. In the field are the modes of the search.
+/// a whole key to go there.
 class SearchBar final : public QWidget
 {
     Q_OBJECT
@@ -34,6 +35,9 @@ public:
     SearchBar(KeySpace &keys, SearchResults &results, ConditionSearch &conditions, Preferences &kept,
               QWidget *parent = nullptr);
 
+    /// The line with the options of the search. It belongs below the field, and hides itself without a
+    /// search.
+    [[nodiscard]] QWidget &options() const;
     /// The line that says what was searched. It belongs below the field, but is no part of it.
     [[nodiscard]] SearchNote &note() const { return *m_note; }
 
@@ -68,7 +72,8 @@ public:
     /// Gives the focus to the field with this key in it, selected, like the address in a browser. Nothing is
     /// searched for until the user changes it.
     void focusAddress(const QByteArray &key);
-    /// Whether the user wants to go to a key: focusAddress() came last.
+    /// Whether the user still types over the key of focusAddress(). The text is searched like any other, but
+    /// Back does not return to it, unless the user goes on to the results.
     [[nodiscard]] bool isAddress() const { return m_address.has_value(); }
     /// Returns the key that the text names.
     [[nodiscard]] TypedKey typedKey() const;
@@ -98,13 +103,11 @@ signals:
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
-    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void buildModes();
-    void showModeMenu();
-    QToolButton *addMode(const QString &sign, const QString &name, const QString &help,
-                         const char *objectName, bool isSwitch = false);
+    QAbstractButton *addMode(QAbstractButton *button, const QString &sign, const QString &name,
+                             const QString &help, const char *objectName);
     [[nodiscard]] bool handleKey(const QKeyEvent &event);
     [[nodiscard]] QByteArray serverPrefix() const;
     void takeModes();
@@ -116,6 +119,7 @@ private:
     void searchExactText();
     void actOnServer();
     void dropAddress();
+    void keepAddressAsSearch();
     void updateLook();
 
     KeySpace &m_keys;
@@ -129,13 +133,13 @@ private:
     SearchNote *m_note;
     QueryField *m_field;
     QWidget *m_controls; // inside the field
-    QToolButton *m_case = nullptr;
-    QToolButton *m_expression = nullptr;
-    QToolButton *m_fuzzy = nullptr;
-    QToolButton *m_values = nullptr;
+    FrameRow *m_options;
+    QAbstractButton *m_case = nullptr;
+    QAbstractButton *m_expression = nullptr;
+    QAbstractButton *m_fuzzy = nullptr;
+    QAbstractButton *m_values = nullptr;
     QWidget *m_star = nullptr;
-    QToolButton *m_clear = nullptr;
-    QToolButton *m_modeMenu = nullptr; // takes the place of the modes in a narrow field
+    QAbstractButton *m_clear = nullptr;
 };
 
 } // namespace etcdscope

@@ -14,6 +14,7 @@
 #include "ui/values/valueeditor.h"
 #include "ui/values/valueviewer.h"
 #include "ui/widgets/columnpolicy.h"
+#include "ui/widgets/listandpage.h"
 
 #include <QHeaderView>
 
@@ -48,7 +49,23 @@ KeyCommand columnToggle(const QByteArray &id, const QString &title, int column, 
             .run =
                 [column](const KeyContext &c) {
                     ColumnPolicy::of(c.browser.tree())->setWanted(column, c.isChecked);
+                    if (c.isChecked && !c.browser.isWidened())
+                        c.browser.toggleWidth();
                 }};
+}
+
+bool showsSidebar(const KeyContext &context)
+{
+    return context.browser.isVisibleTo(&context.navigator.parts());
+}
+
+void toggleSidebar(const KeyContext &context)
+{
+    if (!showsSidebar(context))
+        return context.navigator.focusList();
+    ListAndPage::around(context.browser)->hideList();
+    if (!context.panel.isAncestorOf(context.panel.window()->focusWidget()))
+        context.panel.focusValue();
 }
 
 QString needsLoading(const KeyContext &context)
@@ -84,6 +101,23 @@ QList<KeyCommand> KeyCommands::viewCommands(const StoreFeatures &features)
          .takes = Takes::OpenKey,
          .whyNot = needsEditor,
          .run = [](const KeyContext &c) { c.page.editFormat(); }},
+        {.id = "keys.sidebar",
+         .text = tr("Show Side&bar"),
+         .terms = tr("hide the tree, Full Width"),
+         .shortcut = Qt::CTRL | Qt::Key_B,
+         .section = MenuSection::KeyList,
+         .places = {MenuBar},
+         .toggle = Toggle::Off,
+         .isChecked = showsSidebar,
+         .run = toggleSidebar},
+        {.id = "keys.widen",
+         .text = tr("Wide Sidebar"),
+         .terms = tr("Widen"),
+         .section = MenuSection::Columns,
+         .places = {MenuBar},
+         .toggle = Toggle::Off,
+         .isChecked = [](const KeyContext &c) { return c.browser.isWidened(); },
+         .run = [](const KeyContext &c) { c.navigator.turnToList().toggleWidth(); }},
         {.id = "keys.values",
          .text = tr("Show Values in &List"),
          .terms = tr("Values in the List"),

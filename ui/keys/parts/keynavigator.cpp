@@ -69,6 +69,7 @@ KeyNavigator::KeyNavigator(TabLocation &tab, OpenKey &key, KeyBrowser &browser, 
     connectPanel();
     connectTabs();
     connectKeys();
+    connectDeletions();
     new FolderSorter(*this);
 }
 
@@ -429,6 +430,35 @@ void KeyNavigator::addSearchToHistory()
         return;
     setLocation({.kind = m_location.kind, .name = m_location.name, .query = query, .tool = m_location.tool},
                 query.isEmpty() ? Arrival::Choice : Arrival::Typing);
+}
+
+/// The user moves on only from what they have deleted. A key that another client deletes stays open.
+void KeyNavigator::connectDeletions()
+{
+    connect(&m_key, &OpenKey::written, this, [this](const WriteOutcome &outcome, bool isDeletion) {
+        if (isDeletion && outcome.kind == WriteOutcome::Kind::Done && shownTarget().bytes == outcome.key)
+            goToNeighbour();
+    });
+    connect(&m_panel, &KeyPanel::sheetLeft, this, [this] {
+        const KeyTarget row = m_browser.currentTarget();
+        if (std::exchange(m_hasDeleted, false) && (row.isGoing || row.bytes.isEmpty()))
+            goToNeighbour();
+    });
+    connect(&m_browser, &KeyBrowser::targetChanged, this, [this] { m_hasDeleted = false; });
+    connect(&m_keys.bulk(), &BulkRunner::currentChanged, this, [this] {
+        if (const BulkRun *run = m_keys.bulk().current())
+            m_hasDeleted = run->kind() == BulkKind::Delete;
+    });
+}
+
+void KeyNavigator::goToNeighbour()
+{
+    const QScopedValueRollback showing(m_isShowing, true);
+    if (m_panel.shownForm() || !m_browser.selectNeighbour())
+        return;
+    setLocation(locationOfRow(m_browser.currentTarget(), m_browser.listedQuery()), Arrival::Redirect);
+    m_isShowing = false;
+    showInPanel();
 }
 
 void KeyNavigator::goToKey(const QByteArray &key)

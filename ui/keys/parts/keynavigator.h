@@ -88,6 +88,8 @@ private:
     void connectPanel();
     void connectTabs();
     void connectKeys();
+    void connectDeletions();
+    void goToNeighbour();
 
     [[nodiscard]] Arrival historyArrivalKindForListedKey(bool isStep) const;
 
@@ -117,7 +119,8 @@ private:
     KeyTabs &m_tabs;
     ListAndPage &m_parts;
     Location m_location;
-    bool m_isShowing = false; // the navigator is changing the list or the panel, so ignore their signals
+    bool m_hasDeleted = false; // many keys, and the result is still shown
+    bool m_isShowing = false;  // the navigator is changing the list or the panel, so ignore their signals
     qint64 m_selectedRows = 0;
     QTimer m_targetUpdate; // limits updates of the target and the folder page to ten a second
 };
