@@ -63,8 +63,9 @@ void toggleSidebar(const KeyContext &context)
 {
     if (!showsSidebar(context))
         return context.navigator.focusList();
+    const bool wasInPanel = context.panel.isAncestorOf(context.panel.window()->focusWidget());
     ListAndPage::around(context.browser)->hideList();
-    if (!context.panel.isAncestorOf(context.panel.window()->focusWidget()))
+    if (!wasInPanel)
         context.panel.focusValue();
 }
 
