@@ -26,6 +26,7 @@ class TestResultsWindow : public QObject, TransferFixture
     void show(int count = 12)
     {
         open({watchWorkspace(), transferWorkspace()});
+        QVERIFY(w->trigger("keys.widen")); // for all buttons below the results
         std::vector<SampleKey> samples;
         samples.reserve(size_t(count));
         for (int i = 0; i < count; ++i)
@@ -367,7 +368,6 @@ private slots:
         ctl("put /other hay");
         ctl("put /value /svc/");
         show(10'050);
-        QVERIFY(w->trigger("keys.widen"));
         QVERIFY(w->type("keyFilter", "/svc/") && w->says("resultScope", "All 10,050 results"));
         QCOMPARE(w->part<QAbstractItemView>("searchResults")->model()->rowCount(), 10'000);
         QVERIFY(w->click("searchValues") && w->says("filterNote", "10,050 name(s) and 1 value(s) match"));
@@ -381,7 +381,6 @@ private slots:
     void theBarActsOnTheHighlightedMatches()
     {
         show();
-        QVERIFY(w->trigger("keys.widen"));
         QVERIFY(w->type("keyFilter", "svc/10") && w->select("searchResults", "/svc/103"));
         QVERIFY(w->says("resultScope", "1 selected") && w->click("resultExport"));
         QCOMPARE(exported().count("\"key\":\"/svc/"), 1);

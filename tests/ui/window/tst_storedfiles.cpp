@@ -223,6 +223,7 @@ private slots:
         ETCDSCOPE_SOON(view.findChild<KeysWorkspace *>()->current().key() == "/shop/eu/a");
         QVERIFY(keyTree(view)->openDirectories(10).contains("/users/"));
 
+        run.window->resize(1'280, 768);
         // These users never moved the splitter, so they get the sidebar.
         ETCDSCOPE_SOON(keyTree(view)->width() == sidebarWidth);
         view.findChild<QAction *>(u"keys.widen"_s)->trigger();
