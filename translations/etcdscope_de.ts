@@ -1414,6 +1414,13 @@ Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler oder wenn Sch
     </message>
 </context>
 <context>
+    <name>ClusterActions</name>
+    <message>
+        <source>Selected Member</source>
+        <translation>Gewählter Member</translation>
+    </message>
+</context>
+<context>
     <name>ClusterMap</name>
     <message>
         <source>Unreachable</source>
@@ -1837,6 +1844,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>--base-path differs from the path in the address.</source>
         <translation>--base-path weicht vom Pfad in der Adresse ab.</translation>
+    </message>
+    <message>
+        <source>The window does not take --%1. Start it without options, and paste your etcdctl line into the Connect field. Once the connection is saved, --profile NAME opens it.</source>
+        <translation>Das Fenster kennt --%1 nicht. Starten Sie es ohne Optionen und fügen Sie Ihre etcdctl-Zeile in das Feld „Verbinden“ ein. Ist die Verbindung gespeichert, öffnet --profile NAME sie.</translation>
     </message>
 </context>
 <context>
@@ -7707,6 +7718,10 @@ Lease %2, dezimal %3</translation>
         <source>Go Forward</source>
         <translation>Vorwärts gehen</translation>
     </message>
+    <message>
+        <source>Close History</source>
+        <translation>Verlauf schließen</translation>
+    </message>
 </context>
 <context>
     <name>LockText</name>
@@ -9166,6 +9181,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>&amp;Kubernetes</source>
         <translation>Kub&amp;ernetes</translation>
+    </message>
+    <message>
+        <source>Page</source>
+        <translation>Seite</translation>
     </message>
 </context>
 <context>
@@ -17444,44 +17463,8 @@ Nicht verfügbar: %2</translation>
         <translation>Die Eingabetaste öffnet die Zeile. Strg+Eingabe folgt einem Link. F2 bearbeitet die Zelle.</translation>
     </message>
     <message>
-        <source>Search rows</source>
-        <translation>Zeilen suchen</translation>
-    </message>
-    <message>
-        <source>Text, or field &gt; 5</source>
-        <translation>Text, Feld &gt; 5</translation>
-    </message>
-    <message>
         <source>Problems</source>
         <translation>Probleme</translation>
-    </message>
-    <message>
-        <source>&amp;Open Key</source>
-        <translation>Schlüssel ö&amp;ffnen</translation>
-    </message>
-    <message>
-        <source>&amp;Follow Link</source>
-        <translation>Link &amp;folgen</translation>
-    </message>
-    <message>
-        <source>&amp;Edit Cell</source>
-        <translation>Zelle &amp;bearbeiten</translation>
-    </message>
-    <message>
-        <source>This cell cannot be edited here. Open the key instead.</source>
-        <translation>Diese Zelle lässt sich hier nicht bearbeiten. Öffnen Sie den Schlüssel.</translation>
-    </message>
-    <message>
-        <source>&amp;Undo Staging</source>
-        <translation>Vormerken &amp;rückgängig</translation>
-    </message>
-    <message>
-        <source>&amp;Redo Staging</source>
-        <translation>Vormerken &amp;wiederholen</translation>
-    </message>
-    <message>
-        <source>&amp;Copy Rows</source>
-        <translation>Zeilen &amp;kopieren</translation>
     </message>
     <message numerus="yes">
         <source>%Ln row(s) copied</source>
@@ -17489,10 +17472,6 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Zeile kopiert</numerusform>
             <numerusform>%Ln Zeilen kopiert</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>&amp;Sort by This Column</source>
-        <translation>Nach dieser Spalte &amp;sortieren</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -17573,10 +17552,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>TTLs are only loaded for visible rows, so they cannot be sorted</source>
         <translation>TTLs werden nur für sichtbare Zeilen geladen und sind daher nicht sortierbar</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. At most %1 rows can be changed at once.</source>
-        <translation>Nichts wurde vorgemerkt. Höchstens %1 Zeilen lassen sich auf einmal ändern.</translation>
     </message>
     <message>
         <source>Nothing was staged. This cell cannot be edited in all selected rows.</source>
@@ -18319,14 +18294,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Review</source>
         <translation>Prüfen</translation>
-    </message>
-    <message>
-        <source>You deleted this key.</source>
-        <translation>Sie haben diesen Schlüssel gelöscht.</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>Rückgängig</translation>
     </message>
     <message>
         <source>Showing your staged value, which is not applied yet.</source>
@@ -20592,10 +20559,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nur im Ordner</translation>
     </message>
     <message>
-        <source>Only in source</source>
-        <translation>Nur in der Quelle</translation>
-    </message>
-    <message>
         <source>Only in %1</source>
         <translation>Nur in %1</translation>
     </message>
@@ -22834,10 +22797,6 @@ Nicht verfügbar: %2</translation>
         <translation>Alle Schlüssel</translation>
     </message>
     <message>
-        <source>Close History</source>
-        <translation>Verlauf schließen</translation>
-    </message>
-    <message>
         <source>Each Change</source>
         <translation>Jede Änderung</translation>
     </message>
@@ -22929,16 +22888,20 @@ Nicht verfügbar: %2</translation>
         <translation>App im Ordner erkennen</translation>
     </message>
     <message>
-        <source>Table actions</source>
-        <translation>Tabellenaktionen</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
     </message>
     <message>
-        <source>Select the matching rows first.</source>
-        <translation>Wählen Sie zuerst die passenden Zeilen aus.</translation>
+        <source>Columns</source>
+        <translation>Spalten</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
+    </message>
+    <message>
+        <source>Folder actions</source>
+        <translation>Aktionen für den Ordner</translation>
     </message>
 </context>
 <context>
@@ -23185,13 +23148,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>* matches any characters. If several rules match, the most specific one wins. Rules are saved for this connection and do not change values.</source>
         <translation>* steht für beliebige Zeichen. Passen mehrere Regeln, gilt die genaueste. Regeln werden für diese Verbindung gespeichert und ändern keinen Wert.</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::FullWidthButton</name>
-    <message>
-        <source>Full Width</source>
-        <translation>Volle Breite</translation>
     </message>
 </context>
 <context>
@@ -24447,6 +24403,15 @@ Nicht verfügbar: %2</translation>
         <source>Matching keys</source>
         <translation>Passende Schlüssel</translation>
     </message>
+    <message>
+        <source>Narrow</source>
+        <comment>a verb: make the sidebar narrow</comment>
+        <translation>Verschmälern</translation>
+    </message>
+    <message>
+        <source>Widen</source>
+        <translation>Verbreitern</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyColumns</name>
@@ -24974,10 +24939,6 @@ Nicht verfügbar: %2</translation>
         <translation>In T&amp;ab öffnen</translation>
     </message>
     <message>
-        <source>&amp;Favorite</source>
-        <translation>Favor&amp;it</translation>
-    </message>
-    <message>
         <source>&amp;Import…</source>
         <translation>I&amp;mportieren…</translation>
     </message>
@@ -25124,6 +25085,82 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Bro&amp;wse Past Keys</source>
         <translation>Frühere Schlüssel d&amp;urchsehen</translation>
+    </message>
+    <message>
+        <source>Favorite</source>
+        <translation>Favorit</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>Tabelle</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>Zeilen</translation>
+    </message>
+    <message>
+        <source>No key is shown here. To close the connection, use the File menu.</source>
+        <translation>Hier wird kein Schlüssel angezeigt. Die Verbindung schließen Sie im Menü „Datei“.</translation>
+    </message>
+    <message>
+        <source>No table is open.</source>
+        <translation>Keine Tabelle ist geöffnet.</translation>
+    </message>
+    <message>
+        <source>Select a row first.</source>
+        <translation>Wählen Sie zuerst eine Zeile.</translation>
+    </message>
+    <message>
+        <source>&amp;Copy Rows</source>
+        <translation>Zeilen &amp;kopieren</translation>
+    </message>
+    <message>
+        <source>Copy Rows as CS&amp;V</source>
+        <translation>Zeilen als CS&amp;V kopieren</translation>
+    </message>
+    <message>
+        <source>Copy Rows as &amp;JSON</source>
+        <translation>Zeilen als &amp;JSON kopieren</translation>
+    </message>
+    <message>
+        <source>Copy Rows as &amp;Markdown</source>
+        <translation>Zeilen als &amp;Markdown kopieren</translation>
+    </message>
+    <message>
+        <source>Copy Field V&amp;alue</source>
+        <translation>Feld&amp;wert kopieren</translation>
+    </message>
+    <message>
+        <source>Edit Cell</source>
+        <translation>Zelle bearbeiten</translation>
+    </message>
+    <message>
+        <source>Sort by This Column</source>
+        <translation>Nach dieser Spalte sortieren</translation>
+    </message>
+    <message>
+        <source>Include Subfolders</source>
+        <translation>Mit Unterordnern</translation>
+    </message>
+    <message>
+        <source>A slot has no subfolders.</source>
+        <translation>Ein Slot hat keine Unterordner.</translation>
+    </message>
+    <message>
+        <source>Show Side&amp;bar</source>
+        <translation>Se&amp;itenleiste anzeigen</translation>
+    </message>
+    <message>
+        <source>hide the tree, Full Width</source>
+        <translation>Baum ausblenden, Volle Breite</translation>
+    </message>
+    <message>
+        <source>Wide Sidebar</source>
+        <translation>Breite Seitenleiste</translation>
+    </message>
+    <message>
+        <source>Widen</source>
+        <translation>Verbreitern</translation>
     </message>
 </context>
 <context>
@@ -25392,10 +25429,6 @@ Nicht verfügbar: %2</translation>
         <translation>Wiederherstellen…</translation>
     </message>
     <message>
-        <source>Back to Value</source>
-        <translation>Zurück zum Wert</translation>
-    </message>
-    <message>
         <source>The history could not be read. %1</source>
         <translation>Der Verlauf ließ sich nicht lesen. %1</translation>
     </message>
@@ -25636,14 +25669,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::KeyPage</name>
     <message>
-        <source>Expired at %1.</source>
-        <translation>Abgelaufen bei %1.</translation>
-    </message>
-    <message>
-        <source>Deleted at %1.</source>
-        <translation>Gelöscht bei %1.</translation>
-    </message>
-    <message>
         <source>Not found in %1 at %2.</source>
         <translation>In %1 bei %2 nicht gefunden.</translation>
     </message>
@@ -25667,10 +25692,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>deleted</source>
         <translation>gelöscht</translation>
-    </message>
-    <message>
-        <source>does not exist</source>
-        <translation>existiert nicht</translation>
     </message>
     <message>
         <source>not loaded</source>
@@ -25699,10 +25720,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>new key</source>
         <translation>neuer Schlüssel</translation>
-    </message>
-    <message>
-        <source>not found</source>
-        <translation>nicht gefunden</translation>
     </message>
     <message>
         <source>Loading value…</source>
@@ -25779,6 +25796,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Nothing was written. %1</source>
         <translation>Nichts wurde geschrieben. %1</translation>
+    </message>
+    <message>
+        <source>At %1.</source>
+        <translation>Bei %1.</translation>
+    </message>
+    <message>
+        <source>Similar names:</source>
+        <translation>Ähnliche Namen:</translation>
     </message>
 </context>
 <context>
@@ -29368,6 +29393,14 @@ Nicht verfügbar: %2</translation>
         <source>Keep Name</source>
         <translation>Namen behalten</translation>
     </message>
+    <message>
+        <source>New key in slot %1</source>
+        <translation>Neuer Schlüssel in Slot %1</translation>
+    </message>
+    <message>
+        <source>Enter a key of the type %1, as the table shows it.</source>
+        <translation>Geben Sie einen Schlüssel vom Typ %1 so ein, wie die Tabelle ihn zeigt.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NoKeysNotice</name>
@@ -30040,6 +30073,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Re&amp;voke</source>
         <translation>Entziehe&amp;n</translation>
+    </message>
+    <message>
+        <source>An existing or a new role</source>
+        <translation>Vorhandene oder neue Rolle</translation>
+    </message>
+    <message>
+        <source>The role %1 will be created.</source>
+        <translation>Die Rolle %1 wird angelegt.</translation>
     </message>
 </context>
 <context>
@@ -32609,14 +32650,6 @@ Nicht verfügbar: %2</translation>
         <source>Folder actions</source>
         <translation>Aktionen für den Ordner</translation>
     </message>
-    <message>
-        <source>Whole folder</source>
-        <translation>Ganzer Ordner</translation>
-    </message>
-    <message>
-        <source>There are no keys here.</source>
-        <translation>Hier gibt es keine Schlüssel.</translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::ResultEditor</name>
@@ -32825,46 +32858,69 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::RowSheet</name>
+    <name>etcdscope::RowPanel</name>
     <message>
-        <source>slot %1</source>
-        <translation>Slot %1</translation>
+        <source>Search rows</source>
+        <translation>Zeilen suchen</translation>
     </message>
     <message>
-        <source>New row in %1</source>
-        <translation>Neue Zeile in %1</translation>
+        <source>Filter, e.g. port &gt; 5</source>
+        <translation>Filter, z. B. port &gt; 5</translation>
     </message>
     <message>
-        <source>Stage Row</source>
-        <translation>Zeile vormerken</translation>
+        <source>Nothing was changed</source>
+        <translation>Nichts wurde geändert</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) staged</source>
+        <translation>
+            <numerusform>%Ln Zeile vorgemerkt</numerusform>
+            <numerusform>%Ln Zeilen vorgemerkt</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Ke&amp;y (%1)</source>
-        <translation>&amp;Schlüssel (%1)</translation>
+        <source>%1, and %2 in indexes</source>
+        <translation>%1, dazu %2 in Indizes</translation>
     </message>
     <message>
-        <source>Second &amp;part (%1)</source>
-        <translation>&amp;Zweiter Teil (%1)</translation>
+        <source>This cell cannot be edited here. Open the key instead.</source>
+        <translation>Diese Zelle lässt sich hier nicht bearbeiten. Öffnen Sie den Schlüssel.</translation>
     </message>
     <message>
-        <source>Enter an OID: a whole number from 0 to 2^53.</source>
-        <translation>Geben Sie eine OID ein: eine ganze Zahl von 0 bis 2^53.</translation>
+        <source>Nothing was staged. At most %1 rows can be changed at once.</source>
+        <translation>Nichts wurde vorgemerkt. Höchstens %1 Zeilen lassen sich auf einmal ändern.</translation>
     </message>
     <message>
-        <source>Enter the key as hexadecimal digits (%1).</source>
-        <translation>Geben Sie den Schlüssel als Hexadezimalziffern ein (%1).</translation>
+        <source>Nothing was staged. %1</source>
+        <translation>Nichts wurde vorgemerkt. %1</translation>
     </message>
     <message>
-        <source>Enter a key of the type %1.</source>
-        <translation>Geben Sie einen Schlüssel vom Typ %1 ein.</translation>
+        <source>Nothing was staged for row %1. %2</source>
+        <translation>Für Zeile %1 wurde nichts vorgemerkt. %2</translation>
     </message>
     <message>
-        <source>The new row is not staged yet.</source>
-        <translation>Die neue Zeile ist noch nicht vorgemerkt.</translation>
+        <source>Nothing was staged. Apply the staged rename of %1 first.</source>
+        <translation>Nichts wurde vorgemerkt. Wenden Sie zuerst die vorgemerkte Umbenennung von %1 an.</translation>
     </message>
     <message>
-        <source>New row in %1, copied from row “%2”</source>
-        <translation>Neue Zeile in %1, kopiert aus Zeile „%2“</translation>
+        <source>Nothing was staged. “%1” is not a number. Write numbers like 1500 or 1.5.</source>
+        <translation>Nichts wurde vorgemerkt. „%1“ ist keine Zahl. Schreiben Sie Zahlen wie 1500 oder 1.5.</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. This field of %1 is not a string (%2). To make it one, use quotation marks.</source>
+        <translation>Nichts wurde vorgemerkt. Dieses Feld von %1 ist kein String (%2). Mit Anführungszeichen wird es einer.</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. In row %1: %2.</source>
+        <translation>Nichts wurde vorgemerkt. In Zeile %1: %2.</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. The row %1 exists already.</source>
+        <translation>Nichts wurde vorgemerkt. Die Zeile %1 existiert bereits.</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. The index in slot %1 has “%2” for another row.</source>
+        <translation>Nichts wurde vorgemerkt. Der Index in Slot %1 hat „%2“ für eine andere Zeile.</translation>
     </message>
 </context>
 <context>
@@ -33349,10 +33405,6 @@ Nicht verfügbar: %2</translation>
         <translation>Durchsucht auch die Werte. Sie werden dazu aus dem Cluster geladen.</translation>
     </message>
     <message>
-        <source>Search options</source>
-        <translation>Suchoptionen</translation>
-    </message>
-    <message>
         <source>Clear Search</source>
         <translation>Suche leeren</translation>
     </message>
@@ -33376,10 +33428,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Loads up to %1 keys that start with exactly this text</source>
         <translation>Lädt bis zu %1 Schlüssel, die genau mit diesem Text beginnen</translation>
-    </message>
-    <message>
-        <source>Match case, regex, search in values</source>
-        <translation>Groß/klein, Regex, in Werten suchen</translation>
     </message>
     <message>
         <source>Invalid regular expression: %1 (at character %2)</source>
@@ -35189,6 +35237,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Schlüssel vormerken</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Filter by key. Hidden keys are not written.</source>
+        <translation>Nach Schlüssel filtern. Ausgeblendete werden nicht geschrieben.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SurvivorsPage</name>
@@ -35360,218 +35412,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::TableActions</name>
-    <message>
-        <source>Table</source>
-        <translation>Tabelle</translation>
-    </message>
-    <message>
-        <source>&amp;Open Key</source>
-        <translation>Schlüssel ö&amp;ffnen</translation>
-    </message>
-    <message>
-        <source>&amp;Edit Cell</source>
-        <translation>Zelle &amp;bearbeiten</translation>
-    </message>
-    <message>
-        <source>&amp;New Row…</source>
-        <translation>&amp;Neue Zeile…</translation>
-    </message>
-    <message>
-        <source>Stage &amp;Deletion</source>
-        <translation>&amp;Löschen vormerken</translation>
-    </message>
-    <message>
-        <source>&amp;Undo Staging</source>
-        <translation>Vormerken &amp;rückgängig</translation>
-    </message>
-    <message>
-        <source>&amp;Redo Staging</source>
-        <translation>Vormerken &amp;wiederholen</translation>
-    </message>
-    <message>
-        <source>&amp;Copy Rows</source>
-        <translation>Zeilen &amp;kopieren</translation>
-    </message>
-    <message>
-        <source>Copy Rows as CS&amp;V</source>
-        <translation>Zeilen als CS&amp;V kopieren</translation>
-    </message>
-    <message>
-        <source>Copy Rows as &amp;JSON</source>
-        <translation>Zeilen als &amp;JSON kopieren</translation>
-    </message>
-    <message>
-        <source>Copy Rows as &amp;Markdown</source>
-        <translation>Zeilen als &amp;Markdown kopieren</translation>
-    </message>
-    <message>
-        <source>&amp;Sort by This Column</source>
-        <translation>Nach dieser Spalte &amp;sortieren</translation>
-    </message>
-    <message>
-        <source>&amp;Include Subfolders</source>
-        <translation>Mit &amp;Unterordnern</translation>
-    </message>
-    <message>
-        <source>Nothing was changed</source>
-        <translation>Nichts wurde geändert</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln row(s) staged</source>
-        <translation>
-            <numerusform>%Ln Zeile vorgemerkt</numerusform>
-            <numerusform>%Ln Zeilen vorgemerkt</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, and %2 in indexes</source>
-        <translation>%1, dazu %2 in Indizes</translation>
-    </message>
-    <message>
-        <source>No table is open.</source>
-        <translation>Keine Tabelle ist geöffnet.</translation>
-    </message>
-    <message>
-        <source>Select a row first.</source>
-        <translation>Wählen Sie zuerst eine Zeile.</translation>
-    </message>
-    <message>
-        <source>Rename or delete a folder in the tree.</source>
-        <translation>Ordner werden im Baum umbenannt oder gelöscht.</translation>
-    </message>
-    <message>
-        <source>A slot has no subfolders.</source>
-        <translation>Ein Slot hat keine Unterordner.</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. At most %1 rows can be changed at once.</source>
-        <translation>Nichts wurde vorgemerkt. Höchstens %1 Zeilen lassen sich auf einmal ändern.</translation>
-    </message>
-    <message>
-        <source>Nothing was copied. Only the rows of keys can be copied.</source>
-        <translation>Nichts kopiert. Nur Zeilen von Schlüsseln lassen sich kopieren.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln row(s) copied</source>
-        <translation>
-            <numerusform>%Ln Zeile kopiert</numerusform>
-            <numerusform>%Ln Zeilen kopiert</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1. An apostrophe keeps %Ln cell(s) from running as a formula</source>
-        <translation>
-            <numerusform>%1. Ein Apostroph verhindert, dass %Ln Zelle als Formel ausgeführt wird</numerusform>
-            <numerusform>%1. Ein Apostroph verhindert, dass %Ln Zellen als Formel ausgeführt werden</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing was staged. %1</source>
-        <translation>Nichts wurde vorgemerkt. %1</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. “%1” is not a number. Write numbers like 1500 or 1.5.</source>
-        <translation>Nichts wurde vorgemerkt. „%1“ ist keine Zahl. Schreiben Sie Zahlen wie 1500 oder 1.5.</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. In row %1: %2.</source>
-        <translation>Nichts wurde vorgemerkt. In Zeile %1: %2.</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. The row %1 exists already.</source>
-        <translation>Nichts wurde vorgemerkt. Die Zeile %1 existiert bereits.</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. The index in slot %1 has “%2” for another row.</source>
-        <translation>Nichts wurde vorgemerkt. Der Index in Slot %1 hat „%2“ für eine andere Zeile.</translation>
-    </message>
-    <message>
-        <source>This cell cannot be edited here. Open the key instead.</source>
-        <translation>Diese Zelle lässt sich hier nicht bearbeiten. Öffnen Sie den Schlüssel.</translation>
-    </message>
-    <message>
-        <source>Nothing to undo here. To undo an applied change, go to Changes.</source>
-        <translation>Hier ist nichts rückgängig zu machen. Angewendete Änderungen machen Sie unter „Änderungen“ rückgängig.</translation>
-    </message>
-    <message>
-        <source>Nothing to redo.</source>
-        <translation>Nichts zu wiederholen.</translation>
-    </message>
-    <message>
-        <source>The filter was stopped.</source>
-        <translation>Der Filter wurde angehalten.</translation>
-    </message>
-    <message>
-        <source>The filter was still running.</source>
-        <translation>Der Filter lief noch.</translation>
-    </message>
-    <message>
-        <source>Nothing was copied. %1</source>
-        <translation>Nichts wurde kopiert. %1</translation>
-    </message>
-    <message>
-        <source>Nothing was staged for row %1. %2</source>
-        <translation>Für Zeile %1 wurde nichts vorgemerkt. %2</translation>
-    </message>
-    <message>
-        <source>The filter is invalid. %1</source>
-        <translation>Der Filter ist ungültig. %1</translation>
-    </message>
-    <message>
-        <source>TTLs are only loaded for visible rows, so they cannot be sorted</source>
-        <translation>TTLs werden nur für sichtbare Zeilen geladen und sind daher nicht sortierbar</translation>
-    </message>
-    <message>
-        <source>Nothing was copied. The rows exceed 64 MiB.</source>
-        <translation>Nichts kopiert. Die Zeilen haben mehr als 64 MiB.</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. Apply the staged rename of %1 first.</source>
-        <translation>Nichts wurde vorgemerkt. Wenden Sie zuerst die vorgemerkte Umbenennung von %1 an.</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. This field of %1 is not a string (%2). To make it one, use quotation marks.</source>
-        <translation>Nichts wurde vorgemerkt. Dieses Feld von %1 ist kein String (%2). Mit Anführungszeichen wird es einer.</translation>
-    </message>
-    <message>
-        <source>Nothing was copied. This row has no such field.</source>
-        <translation>Nichts wurde kopiert. Diese Zeile hat kein solches Feld.</translation>
-    </message>
-    <message>
-        <source>Value copied</source>
-        <translation>Wert kopiert</translation>
-    </message>
-    <message>
-        <source>Staging undone</source>
-        <translation>Vormerken rückgängig gemacht</translation>
-    </message>
-    <message>
-        <source>Select a value cell first.</source>
-        <translation>Wählen Sie zuerst eine Wertzelle.</translation>
-    </message>
-    <message>
-        <source>Select a value cell first. To rename a key, use the tree.</source>
-        <translation>Wählen Sie zuerst eine Wertzelle. Schlüssel benennen Sie im Baum um.</translation>
-    </message>
-    <message>
-        <source>Staging</source>
-        <translation>Vormerken</translation>
-    </message>
-    <message>
-        <source>This cell has a masked secret. Open the key, or choose Reveal Secrets.</source>
-        <translation>Diese Zelle enthält ein maskiertes Secret. Öffnen Sie den Schlüssel, oder wählen Sie „Secrets zeigen“.</translation>
-    </message>
-    <message>
-        <source>Copy Field V&amp;alue</source>
-        <translation>Feld&amp;wert kopieren</translation>
-    </message>
-    <message>
-        <source>&amp;Open Folder</source>
-        <translation>Ordner ö&amp;ffnen</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::TableModel</name>
     <message>
         <source>too large for a table</source>
@@ -35724,10 +35564,6 @@ Nicht verfügbar: %2</translation>
         <translation>Slot %1 könnte ein Index sein. Änderungen wirken nicht auf ihn.</translation>
     </message>
     <message>
-        <source>Select a row to see its value.</source>
-        <translation>Wählen Sie eine Zeile, um ihren Wert zu sehen.</translation>
-    </message>
-    <message>
         <source>Some rows may be outdated or missing. %1</source>
         <translation>Manche Zeilen sind vielleicht veraltet oder fehlen. %1</translation>
     </message>
@@ -35764,20 +35600,78 @@ Nicht verfügbar: %2</translation>
         <translation>Keine passenden Zeilen.</translation>
     </message>
     <message>
-        <source>Press Enter to see the keys in this folder.</source>
-        <translation>Die Eingabetaste zeigt die Schlüssel in diesem Ordner.</translation>
-    </message>
-    <message>
-        <source>There are no keys here. Press Insert to add one.</source>
-        <translation>Hier gibt es keine Schlüssel. Mit der Taste Einfg legen Sie einen an.</translation>
-    </message>
-    <message>
         <source>There are no keys here.</source>
         <translation>Hier gibt es keine Schlüssel.</translation>
     </message>
     <message>
         <source>The table is not fully loaded, or more than %1 rows match. Load all rows, or enter a query on the Transfer page, which also searches subfolders.</source>
         <translation>Die Tabelle ist nicht ganz geladen, oder mehr als %1 Zeilen passen. Laden Sie alle Zeilen, oder geben Sie auf der Seite „Transfer“ eine Abfrage ein, die auch Unterordner durchsucht.</translation>
+    </message>
+    <message>
+        <source>TTLs are only loaded for visible rows, so they cannot be sorted</source>
+        <translation>TTLs werden nur für sichtbare Zeilen geladen und sind daher nicht sortierbar</translation>
+    </message>
+    <message>
+        <source>This cell has a masked secret. Open the key, or choose Reveal Secrets.</source>
+        <translation>Diese Zelle enthält ein maskiertes Secret. Öffnen Sie den Schlüssel, oder wählen Sie „Secrets zeigen“.</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. %1</source>
+        <translation>Nichts wurde vorgemerkt. %1</translation>
+    </message>
+    <message>
+        <source>The filter was stopped.</source>
+        <translation>Der Filter wurde angehalten.</translation>
+    </message>
+    <message>
+        <source>The filter was still running.</source>
+        <translation>Der Filter lief noch.</translation>
+    </message>
+    <message>
+        <source>The filter is invalid. %1</source>
+        <translation>Der Filter ist ungültig. %1</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. %1</source>
+        <translation>Nichts kopiert. %1</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. The rows exceed 64 MiB.</source>
+        <translation>Nichts kopiert. Die Zeilen haben mehr als 64 MiB.</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. Only the rows of keys can be copied.</source>
+        <translation>Nichts kopiert. Nur Zeilen von Schlüsseln lassen sich kopieren.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) copied</source>
+        <translation>
+            <numerusform>%Ln Zeile kopiert</numerusform>
+            <numerusform>%Ln Zeilen kopiert</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1. An apostrophe keeps %Ln cell(s) from running as a formula</source>
+        <translation>
+            <numerusform>%1. Ein Apostroph verhindert, dass %Ln Zelle als Formel ausgeführt wird</numerusform>
+            <numerusform>%1. Ein Apostroph verhindert, dass %Ln Zellen als Formel ausgeführt werden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select a value cell first.</source>
+        <translation>Wählen Sie zuerst eine Wertzelle.</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. This row has no such field.</source>
+        <translation>Nichts wurde kopiert. Diese Zeile hat kein solches Feld.</translation>
+    </message>
+    <message>
+        <source>Value copied</source>
+        <translation>Wert kopiert</translation>
+    </message>
+    <message>
+        <source>There are no keys here. Press Ctrl+N to add one.</source>
+        <translation>Hier gibt es keine Schlüssel. Mit Strg+N fügen Sie einen hinzu.</translation>
     </message>
 </context>
 <context>
@@ -35825,14 +35719,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::TableTools</name>
     <message>
-        <source>Search rows</source>
-        <translation>Zeilen suchen</translation>
-    </message>
-    <message>
-        <source>Columns</source>
-        <translation>Spalten</translation>
-    </message>
-    <message>
         <source>Pairs</source>
         <translation>Paare</translation>
     </message>
@@ -35857,20 +35743,8 @@ Nicht verfügbar: %2</translation>
         <translation>Durchsucht Namen und dekodierte Werte. Auch Bedingungen wie „port &gt; 5“ funktionieren.</translation>
     </message>
     <message>
-        <source>The format of the values, the type of the keys, and the columns</source>
-        <translation>Das Format der Werte, der Typ der Schlüssel und die Spalten</translation>
-    </message>
-    <message>
-        <source>Format</source>
-        <translation>Format</translation>
-    </message>
-    <message>
         <source>Key Type</source>
         <translation>Schlüsseltyp</translation>
-    </message>
-    <message>
-        <source>Automatic</source>
-        <translation>Automatisch</translation>
     </message>
 </context>
 <context>
@@ -38145,6 +38019,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The pasted text has replaced the value.</source>
         <translation>Der eingefügte Text hat den Wert ersetzt.</translation>
+    </message>
+    <message>
+        <source>Begins with a byte order mark</source>
+        <translation>Beginnt mit einer Byte Order Mark</translation>
     </message>
 </context>
 <context>

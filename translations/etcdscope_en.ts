@@ -2246,6 +2246,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::RowPanel</name>
+    <message numerus="yes">
+        <source>%Ln row(s) staged</source>
+        <translation>
+            <numerusform>%Ln row staged</numerusform>
+            <numerusform>%Ln rows staged</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::SkippedFileList</name>
     <message numerus="yes">
         <source>and %Ln more file(s)</source>
@@ -2352,12 +2362,12 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::TableActions</name>
+    <name>etcdscope::TablePanel</name>
     <message numerus="yes">
-        <source>%Ln row(s) staged</source>
+        <source>%Ln row(s) staged, not written yet.</source>
         <translation>
-            <numerusform>%Ln row staged</numerusform>
-            <numerusform>%Ln rows staged</numerusform>
+            <numerusform>%Ln row staged, not written yet.</numerusform>
+            <numerusform>%Ln rows staged, not written yet.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -2372,16 +2382,6 @@
         <translation>
             <numerusform>%1. An apostrophe keeps %Ln cell from running as a formula</numerusform>
             <numerusform>%1. An apostrophe keeps %Ln cells from running as a formula</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::TablePanel</name>
-    <message numerus="yes">
-        <source>%Ln row(s) staged, not written yet.</source>
-        <translation>
-            <numerusform>%Ln row staged, not written yet.</numerusform>
-            <numerusform>%Ln rows staged, not written yet.</numerusform>
         </translation>
     </message>
 </context>

@@ -1400,6 +1400,13 @@ Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or 
     </message>
 </context>
 <context>
+    <name>ClusterActions</name>
+    <message>
+        <source>Selected Member</source>
+        <translation>所选成员</translation>
+    </message>
+</context>
+<context>
     <name>ClusterMap</name>
     <message>
         <source>Unreachable</source>
@@ -1823,6 +1830,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>--base-path differs from the path in the address.</source>
         <translation>--base-path 与地址中的路径不一致。</translation>
+    </message>
+    <message>
+        <source>The window does not take --%1. Start it without options, and paste your etcdctl line into the Connect field. Once the connection is saved, --profile NAME opens it.</source>
+        <translation>窗口不接受 --%1。请不带选项启动，并将 etcdctl 命令行粘贴到“连接”输入框。保存连接后，可用 --profile NAME 打开。</translation>
     </message>
 </context>
 <context>
@@ -7667,6 +7678,10 @@ Lease %2, in decimal %3</source>
         <source>Go Forward</source>
         <translation>前进</translation>
     </message>
+    <message>
+        <source>Close History</source>
+        <translation>关闭历史</translation>
+    </message>
 </context>
 <context>
     <name>LockText</name>
@@ -9104,6 +9119,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>&amp;Kubernetes</source>
         <translation>&amp;Kubernetes</translation>
+    </message>
+    <message>
+        <source>Page</source>
+        <translation>页面</translation>
     </message>
 </context>
 <context>
@@ -17292,54 +17311,14 @@ Not available: %2</source>
         <translation>按 Enter 打开该行。按 Ctrl+Enter 跟随链接。按 F2 编辑单元格。</translation>
     </message>
     <message>
-        <source>Search rows</source>
-        <translation>搜索行</translation>
-    </message>
-    <message>
-        <source>Text, or field &gt; 5</source>
-        <translation>文本，或 字段 &gt; 5</translation>
-    </message>
-    <message>
         <source>Problems</source>
         <translation>问题</translation>
-    </message>
-    <message>
-        <source>&amp;Open Key</source>
-        <translation>打开键(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Follow Link</source>
-        <translation>跟随链接(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Edit Cell</source>
-        <translation>编辑单元格(&amp;E)</translation>
-    </message>
-    <message>
-        <source>This cell cannot be edited here. Open the key instead.</source>
-        <translation>无法在此编辑该单元格。请打开该键。</translation>
-    </message>
-    <message>
-        <source>&amp;Undo Staging</source>
-        <translation>撤销暂存(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Redo Staging</source>
-        <translation>重做暂存(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Copy Rows</source>
-        <translation>复制行(&amp;C)</translation>
     </message>
     <message numerus="yes">
         <source>%Ln row(s) copied</source>
         <translation>
             <numerusform>已复制 %Ln 行</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>&amp;Sort by This Column</source>
-        <translation>按此列排序(&amp;S)</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -17419,10 +17398,6 @@ Not available: %2</source>
     <message>
         <source>TTLs are only loaded for visible rows, so they cannot be sorted</source>
         <translation>只加载可见行的 TTL，因此无法排序</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. At most %1 rows can be changed at once.</source>
-        <translation>未暂存任何内容。一次最多修改 %1 行。</translation>
     </message>
     <message>
         <source>Nothing was staged. This cell cannot be edited in all selected rows.</source>
@@ -18156,14 +18131,6 @@ Not available: %2</source>
     <message>
         <source>Review</source>
         <translation>查看</translation>
-    </message>
-    <message>
-        <source>You deleted this key.</source>
-        <translation>你删除了此键。</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
     </message>
     <message>
         <source>Showing your staged value, which is not applied yet.</source>
@@ -20407,10 +20374,6 @@ Not available: %2</source>
         <translation>仅在文件夹中</translation>
     </message>
     <message>
-        <source>Only in source</source>
-        <translation>仅在源中</translation>
-    </message>
-    <message>
         <source>Only in %1</source>
         <translation>仅在 %1 中</translation>
     </message>
@@ -22630,10 +22593,6 @@ Not available: %2</source>
         <translation>所有键</translation>
     </message>
     <message>
-        <source>Close History</source>
-        <translation>关闭历史</translation>
-    </message>
-    <message>
         <source>Each Change</source>
         <translation>每项变更</translation>
     </message>
@@ -22725,16 +22684,20 @@ Not available: %2</source>
         <translation>识别文件夹中的应用</translation>
     </message>
     <message>
-        <source>Table actions</source>
-        <translation>表格操作</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>显示</translation>
     </message>
     <message>
-        <source>Select the matching rows first.</source>
-        <translation>请先选择匹配的行。</translation>
+        <source>Columns</source>
+        <translation>列</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
+    </message>
+    <message>
+        <source>Folder actions</source>
+        <translation>文件夹操作</translation>
     </message>
 </context>
 <context>
@@ -22971,13 +22934,6 @@ Not available: %2</source>
     <message>
         <source>* matches any characters. If several rules match, the most specific one wins. Rules are saved for this connection and do not change values.</source>
         <translation>* 匹配任意字符。多条规则匹配时，以最具体的为准。规则随此连接保存，不会修改任何值。</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::FullWidthButton</name>
-    <message>
-        <source>Full Width</source>
-        <translation>全宽</translation>
     </message>
 </context>
 <context>
@@ -24226,6 +24182,15 @@ Not available: %2</source>
         <source>Matching keys</source>
         <translation>匹配的键</translation>
     </message>
+    <message>
+        <source>Narrow</source>
+        <comment>a verb: make the sidebar narrow</comment>
+        <translation>收窄</translation>
+    </message>
+    <message>
+        <source>Widen</source>
+        <translation>加宽</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyColumns</name>
@@ -24752,10 +24717,6 @@ Not available: %2</source>
         <translation>在标签页中打开(&amp;B)</translation>
     </message>
     <message>
-        <source>&amp;Favorite</source>
-        <translation>收藏(&amp;F)</translation>
-    </message>
-    <message>
         <source>&amp;Import…</source>
         <translation>导入(&amp;I)…</translation>
     </message>
@@ -24902,6 +24863,82 @@ Not available: %2</source>
     <message>
         <source>Bro&amp;wse Past Keys</source>
         <translation>浏览过去的键(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Favorite</source>
+        <translation>收藏</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>表格</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>行</translation>
+    </message>
+    <message>
+        <source>No key is shown here. To close the connection, use the File menu.</source>
+        <translation>此处未显示任何键。要关闭连接，请使用“文件”菜单。</translation>
+    </message>
+    <message>
+        <source>No table is open.</source>
+        <translation>没有打开的表格。</translation>
+    </message>
+    <message>
+        <source>Select a row first.</source>
+        <translation>请先选择一行。</translation>
+    </message>
+    <message>
+        <source>&amp;Copy Rows</source>
+        <translation>复制行(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Copy Rows as CS&amp;V</source>
+        <translation>将行复制为 CS&amp;V</translation>
+    </message>
+    <message>
+        <source>Copy Rows as &amp;JSON</source>
+        <translation>将行复制为 &amp;JSON</translation>
+    </message>
+    <message>
+        <source>Copy Rows as &amp;Markdown</source>
+        <translation>将行复制为 &amp;Markdown</translation>
+    </message>
+    <message>
+        <source>Copy Field V&amp;alue</source>
+        <translation>复制字段值(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Edit Cell</source>
+        <translation>编辑单元格</translation>
+    </message>
+    <message>
+        <source>Sort by This Column</source>
+        <translation>按此列排序</translation>
+    </message>
+    <message>
+        <source>Include Subfolders</source>
+        <translation>包含子文件夹</translation>
+    </message>
+    <message>
+        <source>A slot has no subfolders.</source>
+        <translation>槽位没有子文件夹。</translation>
+    </message>
+    <message>
+        <source>Show Side&amp;bar</source>
+        <translation>显示侧边栏(&amp;B)</translation>
+    </message>
+    <message>
+        <source>hide the tree, Full Width</source>
+        <translation>隐藏树, 全宽</translation>
+    </message>
+    <message>
+        <source>Wide Sidebar</source>
+        <translation>宽侧边栏</translation>
+    </message>
+    <message>
+        <source>Widen</source>
+        <translation>加宽</translation>
     </message>
 </context>
 <context>
@@ -25162,10 +25199,6 @@ Not available: %2</source>
         <translation>恢复…</translation>
     </message>
     <message>
-        <source>Back to Value</source>
-        <translation>返回查看值</translation>
-    </message>
-    <message>
         <source>The history could not be read. %1</source>
         <translation>无法读取历史。%1</translation>
     </message>
@@ -25406,14 +25439,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::KeyPage</name>
     <message>
-        <source>Expired at %1.</source>
-        <translation>过期于%1。</translation>
-    </message>
-    <message>
-        <source>Deleted at %1.</source>
-        <translation>删除于%1。</translation>
-    </message>
-    <message>
         <source>Not found in %1 at %2.</source>
         <translation>在 %1 中未找到（%2）。</translation>
     </message>
@@ -25437,10 +25462,6 @@ Not available: %2</source>
     <message>
         <source>deleted</source>
         <translation>已删除</translation>
-    </message>
-    <message>
-        <source>does not exist</source>
-        <translation>不存在</translation>
     </message>
     <message>
         <source>not loaded</source>
@@ -25469,10 +25490,6 @@ Not available: %2</source>
     <message>
         <source>new key</source>
         <translation>新键</translation>
-    </message>
-    <message>
-        <source>not found</source>
-        <translation>未找到</translation>
     </message>
     <message>
         <source>Loading value…</source>
@@ -25549,6 +25566,14 @@ Not available: %2</source>
     <message>
         <source>Nothing was written. %1</source>
         <translation>未写入任何内容。%1</translation>
+    </message>
+    <message>
+        <source>At %1.</source>
+        <translation>发生于%1。</translation>
+    </message>
+    <message>
+        <source>Similar names:</source>
+        <translation>相似的名称：</translation>
     </message>
 </context>
 <context>
@@ -29122,6 +29147,14 @@ Not available: %2</source>
         <source>Keep Name</source>
         <translation>保留名称</translation>
     </message>
+    <message>
+        <source>New key in slot %1</source>
+        <translation>在槽位 %1 中新建键</translation>
+    </message>
+    <message>
+        <source>Enter a key of the type %1, as the table shows it.</source>
+        <translation>请按表格中的显示方式输入 %1 类型的键。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NoKeysNotice</name>
@@ -29790,6 +29823,14 @@ Not available: %2</source>
     <message>
         <source>Re&amp;voke</source>
         <translation>撤销(&amp;V)</translation>
+    </message>
+    <message>
+        <source>An existing or a new role</source>
+        <translation>现有或新的角色</translation>
+    </message>
+    <message>
+        <source>The role %1 will be created.</source>
+        <translation>将创建角色 %1。</translation>
     </message>
 </context>
 <context>
@@ -32336,14 +32377,6 @@ Not available: %2</source>
         <source>Folder actions</source>
         <translation>文件夹操作</translation>
     </message>
-    <message>
-        <source>Whole folder</source>
-        <translation>整个文件夹</translation>
-    </message>
-    <message>
-        <source>There are no keys here.</source>
-        <translation>这里没有键。</translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::ResultEditor</name>
@@ -32550,46 +32583,68 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::RowSheet</name>
+    <name>etcdscope::RowPanel</name>
     <message>
-        <source>slot %1</source>
-        <translation>槽位 %1</translation>
+        <source>Search rows</source>
+        <translation>搜索行</translation>
     </message>
     <message>
-        <source>New row in %1</source>
-        <translation>在 %1 中新建行</translation>
+        <source>Filter, e.g. port &gt; 5</source>
+        <translation>筛选，例如 port &gt; 5</translation>
     </message>
     <message>
-        <source>Stage Row</source>
-        <translation>暂存行</translation>
+        <source>Nothing was changed</source>
+        <translation>没有任何修改</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) staged</source>
+        <translation>
+            <numerusform>已暂存 %Ln 行</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Ke&amp;y (%1)</source>
-        <translation>键（%1）(&amp;Y)</translation>
+        <source>%1, and %2 in indexes</source>
+        <translation>%1，另有 %2 行索引</translation>
     </message>
     <message>
-        <source>Second &amp;part (%1)</source>
-        <translation>第二部分（%1）(&amp;P)</translation>
+        <source>This cell cannot be edited here. Open the key instead.</source>
+        <translation>无法在此编辑该单元格。请打开该键。</translation>
     </message>
     <message>
-        <source>Enter an OID: a whole number from 0 to 2^53.</source>
-        <translation>请输入 OID：0 到 2^53 之间的整数。</translation>
+        <source>Nothing was staged. At most %1 rows can be changed at once.</source>
+        <translation>未暂存任何内容。一次最多修改 %1 行。</translation>
     </message>
     <message>
-        <source>Enter the key as hexadecimal digits (%1).</source>
-        <translation>请以十六进制输入键（%1）。</translation>
+        <source>Nothing was staged. %1</source>
+        <translation>未暂存任何内容。%1</translation>
     </message>
     <message>
-        <source>Enter a key of the type %1.</source>
-        <translation>请输入 %1 类型的键。</translation>
+        <source>Nothing was staged for row %1. %2</source>
+        <translation>未暂存行 %1 的任何更改。%2</translation>
     </message>
     <message>
-        <source>The new row is not staged yet.</source>
-        <translation>新行尚未暂存。</translation>
+        <source>Nothing was staged. Apply the staged rename of %1 first.</source>
+        <translation>未暂存任何内容。已暂存对 %1 的重命名，请先应用。</translation>
     </message>
     <message>
-        <source>New row in %1, copied from row “%2”</source>
-        <translation>在 %1 中新建行（从“%2”复制）</translation>
+        <source>Nothing was staged. “%1” is not a number. Write numbers like 1500 or 1.5.</source>
+        <translation>未暂存任何内容。“%1”不是数字。数字应写作 1500 或 1.5 这样。</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. This field of %1 is not a string (%2). To make it one, use quotation marks.</source>
+        <translation>未暂存任何内容。%1 的此字段不是字符串（%2）。要改为字符串，请加上引号。</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. In row %1: %2.</source>
+        <translation>未暂存任何内容。行 %1：%2。</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. The row %1 exists already.</source>
+        <translation>未暂存任何内容。行 %1 已存在。</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. The index in slot %1 has “%2” for another row.</source>
+        <translation>未暂存任何内容。槽位 %1 的索引中，“%2”已指向另一行。</translation>
     </message>
 </context>
 <context>
@@ -33074,10 +33129,6 @@ Not available: %2</source>
         <translation>同时搜索值。这需要从集群加载值。</translation>
     </message>
     <message>
-        <source>Search options</source>
-        <translation>搜索选项</translation>
-    </message>
-    <message>
         <source>Clear Search</source>
         <translation>清除搜索</translation>
     </message>
@@ -33101,10 +33152,6 @@ Not available: %2</source>
     <message>
         <source>Loads up to %1 keys that start with exactly this text</source>
         <translation>加载恰好以此文本开头的键，最多 %1 个</translation>
-    </message>
-    <message>
-        <source>Match case, regex, search in values</source>
-        <translation>区分大小写、正则表达式、搜索值</translation>
     </message>
     <message>
         <source>Invalid regular expression: %1 (at character %2)</source>
@@ -34901,6 +34948,10 @@ Not available: %2</source>
             <numerusform>暂存 %Ln 个键</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Filter by key. Hidden keys are not written.</source>
+        <translation>按键筛选。隐藏的键不会被写入。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SurvivorsPage</name>
@@ -35072,215 +35123,6 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::TableActions</name>
-    <message>
-        <source>Table</source>
-        <translation>表格</translation>
-    </message>
-    <message>
-        <source>&amp;Open Key</source>
-        <translation>打开键(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Edit Cell</source>
-        <translation>编辑单元格(&amp;E)</translation>
-    </message>
-    <message>
-        <source>&amp;New Row…</source>
-        <translation>新建行(&amp;N)…</translation>
-    </message>
-    <message>
-        <source>Stage &amp;Deletion</source>
-        <translation>暂存删除(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Undo Staging</source>
-        <translation>撤销暂存(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Redo Staging</source>
-        <translation>重做暂存(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Copy Rows</source>
-        <translation>复制行(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Copy Rows as CS&amp;V</source>
-        <translation>将行复制为 CS&amp;V</translation>
-    </message>
-    <message>
-        <source>Copy Rows as &amp;JSON</source>
-        <translation>将行复制为 &amp;JSON</translation>
-    </message>
-    <message>
-        <source>Copy Rows as &amp;Markdown</source>
-        <translation>将行复制为 &amp;Markdown</translation>
-    </message>
-    <message>
-        <source>&amp;Sort by This Column</source>
-        <translation>按此列排序(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Include Subfolders</source>
-        <translation>包含子文件夹(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Nothing was changed</source>
-        <translation>没有任何修改</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln row(s) staged</source>
-        <translation>
-            <numerusform>已暂存 %Ln 行</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, and %2 in indexes</source>
-        <translation>%1，另有 %2 行索引</translation>
-    </message>
-    <message>
-        <source>No table is open.</source>
-        <translation>没有打开的表格。</translation>
-    </message>
-    <message>
-        <source>Select a row first.</source>
-        <translation>请先选择一行。</translation>
-    </message>
-    <message>
-        <source>Rename or delete a folder in the tree.</source>
-        <translation>请在树中重命名或删除文件夹。</translation>
-    </message>
-    <message>
-        <source>A slot has no subfolders.</source>
-        <translation>槽位没有子文件夹。</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. At most %1 rows can be changed at once.</source>
-        <translation>未暂存任何内容。一次最多修改 %1 行。</translation>
-    </message>
-    <message>
-        <source>Nothing was copied. Only the rows of keys can be copied.</source>
-        <translation>未复制。只能复制键所在的行。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln row(s) copied</source>
-        <translation>
-            <numerusform>已复制 %Ln 行</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1. An apostrophe keeps %Ln cell(s) from running as a formula</source>
-        <translation>
-            <numerusform>%1。已为 %Ln 个单元格加上单引号，以免被当作公式执行</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Nothing was staged. %1</source>
-        <translation>未暂存任何内容。%1</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. “%1” is not a number. Write numbers like 1500 or 1.5.</source>
-        <translation>未暂存任何内容。“%1”不是数字。数字应写作 1500 或 1.5 这样。</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. In row %1: %2.</source>
-        <translation>未暂存任何内容。行 %1：%2。</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. The row %1 exists already.</source>
-        <translation>未暂存任何内容。行 %1 已存在。</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. The index in slot %1 has “%2” for another row.</source>
-        <translation>未暂存任何内容。槽位 %1 的索引中，“%2”已指向另一行。</translation>
-    </message>
-    <message>
-        <source>This cell cannot be edited here. Open the key instead.</source>
-        <translation>无法在此编辑该单元格。请打开该键。</translation>
-    </message>
-    <message>
-        <source>Nothing to undo here. To undo an applied change, go to Changes.</source>
-        <translation>此处没有可撤销的操作。要撤销已应用的变更，请转到“变更”。</translation>
-    </message>
-    <message>
-        <source>Nothing to redo.</source>
-        <translation>没有可重做的操作。</translation>
-    </message>
-    <message>
-        <source>The filter was stopped.</source>
-        <translation>筛选已停止。</translation>
-    </message>
-    <message>
-        <source>The filter was still running.</source>
-        <translation>筛选仍在进行。</translation>
-    </message>
-    <message>
-        <source>Nothing was copied. %1</source>
-        <translation>未复制任何内容。%1</translation>
-    </message>
-    <message>
-        <source>Nothing was staged for row %1. %2</source>
-        <translation>未暂存行 %1 的任何更改。%2</translation>
-    </message>
-    <message>
-        <source>The filter is invalid. %1</source>
-        <translation>筛选条件有误。%1</translation>
-    </message>
-    <message>
-        <source>TTLs are only loaded for visible rows, so they cannot be sorted</source>
-        <translation>只加载可见行的 TTL，因此无法排序</translation>
-    </message>
-    <message>
-        <source>Nothing was copied. The rows exceed 64 MiB.</source>
-        <translation>未复制。这些行超过 64 MiB。</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. Apply the staged rename of %1 first.</source>
-        <translation>未暂存任何内容。已暂存对 %1 的重命名，请先应用。</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. This field of %1 is not a string (%2). To make it one, use quotation marks.</source>
-        <translation>未暂存任何内容。%1 的此字段不是字符串（%2）。要改为字符串，请加上引号。</translation>
-    </message>
-    <message>
-        <source>Nothing was copied. This row has no such field.</source>
-        <translation>未复制任何内容。此行没有该字段。</translation>
-    </message>
-    <message>
-        <source>Value copied</source>
-        <translation>值已复制</translation>
-    </message>
-    <message>
-        <source>Staging undone</source>
-        <translation>已撤销暂存</translation>
-    </message>
-    <message>
-        <source>Select a value cell first.</source>
-        <translation>请先选择值单元格。</translation>
-    </message>
-    <message>
-        <source>Select a value cell first. To rename a key, use the tree.</source>
-        <translation>请先选择值单元格。要重命名键，请使用键树。</translation>
-    </message>
-    <message>
-        <source>Staging</source>
-        <translation>暂存</translation>
-    </message>
-    <message>
-        <source>This cell has a masked secret. Open the key, or choose Reveal Secrets.</source>
-        <translation>该单元格含有已遮盖的机密信息。请打开该键，或选择“显示机密信息”。</translation>
-    </message>
-    <message>
-        <source>Copy Field V&amp;alue</source>
-        <translation>复制字段值(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;Open Folder</source>
-        <translation>打开文件夹(&amp;O)</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::TableModel</name>
     <message>
         <source>too large for a table</source>
@@ -35432,10 +35274,6 @@ Not available: %2</source>
         <translation>槽位 %1 可能是索引。编辑不会更新它。</translation>
     </message>
     <message>
-        <source>Select a row to see its value.</source>
-        <translation>选择一行以查看其值。</translation>
-    </message>
-    <message>
         <source>Some rows may be outdated or missing. %1</source>
         <translation>部分行可能已过时或缺失。%1</translation>
     </message>
@@ -35472,20 +35310,76 @@ Not available: %2</source>
         <translation>没有匹配的行。</translation>
     </message>
     <message>
-        <source>Press Enter to see the keys in this folder.</source>
-        <translation>按 Enter 查看此文件夹中的键。</translation>
-    </message>
-    <message>
-        <source>There are no keys here. Press Insert to add one.</source>
-        <translation>这里没有键。按 Insert 添加。</translation>
-    </message>
-    <message>
         <source>There are no keys here.</source>
         <translation>这里没有键。</translation>
     </message>
     <message>
         <source>The table is not fully loaded, or more than %1 rows match. Load all rows, or enter a query on the Transfer page, which also searches subfolders.</source>
         <translation>表格未完全加载，或匹配的行超过 %1 行。请加载所有行，或在“传输”页面输入查询，该查询也会搜索子文件夹。</translation>
+    </message>
+    <message>
+        <source>TTLs are only loaded for visible rows, so they cannot be sorted</source>
+        <translation>只加载可见行的 TTL，因此无法排序</translation>
+    </message>
+    <message>
+        <source>This cell has a masked secret. Open the key, or choose Reveal Secrets.</source>
+        <translation>该单元格含有已遮盖的机密信息。请打开该键，或选择“显示机密信息”。</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. %1</source>
+        <translation>未暂存任何内容。%1</translation>
+    </message>
+    <message>
+        <source>The filter was stopped.</source>
+        <translation>筛选已停止。</translation>
+    </message>
+    <message>
+        <source>The filter was still running.</source>
+        <translation>筛选仍在进行。</translation>
+    </message>
+    <message>
+        <source>The filter is invalid. %1</source>
+        <translation>筛选条件有误。%1</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. %1</source>
+        <translation>未复制。%1</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. The rows exceed 64 MiB.</source>
+        <translation>未复制。这些行超过 64 MiB。</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. Only the rows of keys can be copied.</source>
+        <translation>未复制。只能复制键所在的行。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) copied</source>
+        <translation>
+            <numerusform>已复制 %Ln 行</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1. An apostrophe keeps %Ln cell(s) from running as a formula</source>
+        <translation>
+            <numerusform>%1。已为 %Ln 个单元格加上单引号，以免被当作公式执行</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select a value cell first.</source>
+        <translation>请先选择值单元格。</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. This row has no such field.</source>
+        <translation>未复制任何内容。此行没有该字段。</translation>
+    </message>
+    <message>
+        <source>Value copied</source>
+        <translation>值已复制</translation>
+    </message>
+    <message>
+        <source>There are no keys here. Press Ctrl+N to add one.</source>
+        <translation>这里没有键。按 Ctrl+N 添加一个。</translation>
     </message>
 </context>
 <context>
@@ -35532,14 +35426,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::TableTools</name>
     <message>
-        <source>Search rows</source>
-        <translation>搜索行</translation>
-    </message>
-    <message>
-        <source>Columns</source>
-        <translation>列</translation>
-    </message>
-    <message>
         <source>Pairs</source>
         <translation>二元组</translation>
     </message>
@@ -35564,20 +35450,8 @@ Not available: %2</source>
         <translation>搜索名称和解码后的值。也可以使用“port &gt; 5”这样的条件。</translation>
     </message>
     <message>
-        <source>The format of the values, the type of the keys, and the columns</source>
-        <translation>值的格式、键的类型和列</translation>
-    </message>
-    <message>
-        <source>Format</source>
-        <translation>格式</translation>
-    </message>
-    <message>
         <source>Key Type</source>
         <translation>键类型</translation>
-    </message>
-    <message>
-        <source>Automatic</source>
-        <translation>自动</translation>
     </message>
 </context>
 <context>
@@ -37839,6 +37713,10 @@ Not available: %2</source>
     <message>
         <source>The pasted text has replaced the value.</source>
         <translation>粘贴的文本已替换该值。</translation>
+    </message>
+    <message>
+        <source>Begins with a byte order mark</source>
+        <translation>以字节顺序标记开头</translation>
     </message>
 </context>
 <context>
