@@ -182,7 +182,7 @@ private slots:
         });
         QMenu menu;
         fillMenu(menu, actions);
-        QCOMPARE(std::ranges::count(menu.actions(), false, &QAction::isSeparator), 18);
+        QCOMPARE(std::ranges::count(menu.actions(), false, &QAction::isSeparator), 14);
         QCOMPARE(ActionRegistry::fullTextOf(f->action("keys.history")), u"History"_s);
         f->select("/app/a");
         f->press(Qt::Key_H, Qt::ControlModifier);

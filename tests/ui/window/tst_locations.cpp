@@ -539,7 +539,7 @@ private slots:
             entriesOf(*menus[3]->menu()),
             u"Back|Forward|Parent Folder|-|Go to Key…|Favorites and Recent Keys…|Next Key|Previous Key|-|"
             u"Go to Line…|Go to Next Problem|Go to Bracket|-|"
-            u"Keys|Watch|Leases|Locks|Changes|Cluster|Usage|Access|Transfer"_s);
+            u"Page"_s);
 
         click("/app/a");
         QWidget *const rows = view().tree().viewport();
