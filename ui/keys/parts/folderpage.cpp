@@ -154,8 +154,8 @@ void FolderPage::buildLayout()
     if (m_directory)
         head.addWidget(m_directory, 1);
     for (QWidget *const filter : QList<QWidget *>{&m_table->tools(), &m_app->filter()}) {
-        filter->setMaximumWidth(16 * fontMetrics().height());
-        head.addWidget(filter, 1);
+        filter->setMaximumWidth(18 * fontMetrics().height());
+        head.addWidget(filter, 100); // in a narrow row, the facts give way first
     }
     head.addLayout(newSegments(*m_views, {{QString(), "folderApp"}, {tr("Keys"), "folderKeys"}}, this));
     head.addWidget(history);

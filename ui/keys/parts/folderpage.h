@@ -40,8 +40,6 @@ public:
     FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget &target, ActionRegistry &registry,
                QAction *recognizeApps, QWidget *parent);
 
-    /// The owner puts the key tabs at its start.
-    [[nodiscard]] FrameRow &header() const { return *m_head; }
     void showFolder(const KeyTarget &folder);
     void showSlot(const QByteArray &slot);
     /// Something has changed in the key space.
