@@ -178,6 +178,10 @@ private slots:
             rows[row] = pictureOf(results(), results().model()->index(row, 0));
         QVERIFY(areAllDifferent(rows));
 
+        const QString letters = u"abcdefghijklmnopqrstuvwxyz"_s;
+        QCOMPARE(elideModeKeepingMark({letters, {{1, 3}}}, 12), Qt::ElideMiddle);
+        QCOMPARE(elideModeKeepingMark({letters, {{6, 9}}}, 12), Qt::ElideRight);
+        QCOMPARE(elideModeKeepingMark({letters, {{16, 19}}}, 12), Qt::ElideLeft);
         const MarkedText cut = cutInTheMiddle(u"abcdefghijkl"_s, u"ab…fg…l"_s, {{5, 7}});
         QCOMPARE(cut.text.sliced(cut.marks[0].begin, cut.marks[0].end - cut.marks[0].begin), u"fg"_s);
     }

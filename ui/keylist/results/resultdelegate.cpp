@@ -84,10 +84,12 @@ int paintMarked(QPainter &painter, const QStyleOptionViewItem &item, const QRect
     const QFontMetrics metrics(item.font);
     const int mutedLength = cell.data(ResultModel::MutedLengthRole).toInt();
     MarkedText text{cell.data().toString(), cell.data(ResultModel::MarksRole).value<QList<TextRange>>()};
+    const qsizetype characters = place.width() / std::max(1, metrics.averageCharWidth());
     if (cell.column() > 0)
-        text = withFirstMarkInView(text, place.width() / std::max(1, metrics.averageCharWidth()));
+        text = withFirstMarkInView(text, characters);
     const QString cut = cell.column() > 0 ? metrics.elidedText(text.text, Qt::ElideRight, place.width())
-                                          : fitName(item, text.text, metrics, place.width());
+                                          : fitName(item, text.text, metrics, place.width(),
+                                                    elideModeKeepingMark(text, characters));
     const MarkedText shown = cutInTheMiddle(text.text, cut, text.marks);
     const QPalette::ColorGroup group = !item.state.testFlag(QStyle::State_Enabled) ? QPalette::Disabled
                                        : item.state.testFlag(QStyle::State_Active) ? QPalette::Normal
@@ -117,6 +119,19 @@ int paintMarked(QPainter &painter, const QStyleOptionViewItem &item, const QRect
 }
 
 } // namespace
+
+Qt::TextElideMode elideModeKeepingMark(const MarkedText &name, qsizetype characters)
+{
+    if (name.marks.isEmpty())
+        return Qt::ElideMiddle;
+    const qsizetype fromStart = name.marks.first().end;
+    const qsizetype fromEnd = name.text.size() - name.marks.first().begin;
+    if (std::min(fromStart, fromEnd) < characters / 2)
+        return Qt::ElideMiddle;
+    if (fromEnd < characters)
+        return Qt::ElideLeft;
+    return fromStart < characters ? Qt::ElideRight : Qt::ElideMiddle;
+}
 
 MarkedText cutInTheMiddle(const QString &text, const QString &cut, const QList<TextRange> &marks)
 {

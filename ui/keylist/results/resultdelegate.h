@@ -7,6 +7,9 @@
 
 namespace etcdscope {
 
+/// Where to cut a name to `characters`: in the middle, unless only a cut at one end keeps its first match.
+[[nodiscard]] Qt::TextElideMode elideModeKeepingMark(const MarkedText &name, qsizetype characters);
+
 /// Maps `marks` from `text` to `cut`, which is the same text as elided by fitName(). An ellipsis is
 /// marked if any of the elided text was.
 [[nodiscard]] MarkedText cutInTheMiddle(const QString &text, const QString &cut,
