@@ -33445,6 +33445,10 @@ Nicht verfügbar: %2</translation>
         <source>Matches characters in order, with gaps</source>
         <translation>Findet Zeichen in dieser Reihenfolge, auch mit Lücken</translation>
     </message>
+    <message>
+        <source>Search or go to key</source>
+        <translation>Suche oder Schlüssel</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SearchNote</name>

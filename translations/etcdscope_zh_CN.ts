@@ -33169,6 +33169,10 @@ Not available: %2</source>
         <source>Matches characters in order, with gaps</source>
         <translation>按顺序匹配字符，允许间隔</translation>
     </message>
+    <message>
+        <source>Search or go to key</source>
+        <translation>搜索或转到键</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SearchNote</name>
