@@ -273,11 +273,17 @@ private:
     void answerHistory()
     {
         const QByteArray key = view().current().key();
-        if (auto *const table = visible<QAbstractItemView>("historyTable");
-            table && table->model()->rowCount() > 0)
-            table->setCurrentIndex(table->model()->index(dice.bounded(table->model()->rowCount()), 0));
+        // A walk must restore once. Until it has, wait for an earlier version, and choose that.
+        const bool isOwed = counts["restore"] == 0;
+        const auto versions = [this] {
+            const auto *const table = visible<QAbstractItemView>("historyTable");
+            return table ? table->model()->rowCount() : 0;
+        };
+        const bool takesEarlier = isOwed && soon([&] { return versions() > 1; }, 2'000);
+        if (auto *const table = visible<QAbstractItemView>("historyTable"); versions() > 0)
+            table->setCurrentIndex(table->model()->index(takesEarlier ? 1 : dice.bounded(versions()), 0));
         settle();
-        if (soon([this] { return isOn("historyStage"); }, 80) &&
+        if (soon([this] { return isOn("historyStage"); }, takesEarlier ? 2'000 : 80) &&
             press(chance(60) ? "historyStage" : "historyRestore"))
             count("restore");
         if (shows("historyReplace") && chance(50)) {

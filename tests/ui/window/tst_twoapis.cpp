@@ -192,13 +192,13 @@ bool TestTwoApis::opensOnFooOfV2()
 
 QAction *TestTwoApis::menuAction(const QByteArray &id) const
 {
-    const auto menus = m_window->menuBar()->actions();
-    for (const QAction *menu : menus) {
-        const auto actions = menu->menu()->actions();
-        for (QAction *action : actions) {
-            if (ActionRegistry::idOf(action) == id)
-                return action;
-        }
+    QList<QAction *> entries = m_window->menuBar()->actions();
+    while (!entries.isEmpty()) {
+        QAction *const entry = entries.takeFirst();
+        if (entry->menu())
+            entries += entry->menu()->actions();
+        else if (ActionRegistry::idOf(entry) == id)
+            return entry;
     }
     return nullptr;
 }
