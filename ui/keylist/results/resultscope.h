@@ -24,9 +24,9 @@ struct ResultScope
     QByteArray prefix = {};       ///< limits the scope to keys with this prefix
     QByteArrayList selected = {}; ///< limits the scope to these keys; empty = all results
     std::optional<qint64> count = {};
-    bool isSelection = false;   ///< the scope is the selected rows, not all results
-    bool hasUnloaded = false;   ///< the scope includes keys that are not loaded or listed
-    QString refusal = {};       ///< why no action is possible now; empty = actions work
+    bool isSelection = false; ///< the scope is the selected rows, not all results
+    bool hasUnloaded = false; ///< the scope includes keys that are not loaded or listed
+    QString refusal = {};     ///< why no action is possible now; empty = actions work
 
     bool operator==(const ResultScope &) const = default;
 };
