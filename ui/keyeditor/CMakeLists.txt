@@ -5,7 +5,6 @@ etcdscope_room(
   appcompleter.h
   applinks.cpp
   applinks.h
-  commandplaces.h
   editorstack.cpp
   editorstack.h
   expirypanel.cpp
@@ -37,8 +36,6 @@ etcdscope_room(
   leasenote.h
   leasepanel.cpp
   leasepanel.h
-  locationrow.cpp
-  locationrow.h
   newkeypage.cpp
   newkeypage.h
   objectpanel.cpp

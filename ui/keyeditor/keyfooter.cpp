@@ -8,13 +8,13 @@
 #include "core/values/changedlines.h"
 #include "core/values/encryption.h"
 #include "core/values/valuetext.h"
-#include "ui/keyeditor/commandplaces.h"
 #include "ui/text/storetext.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/commandplaces.h"
 
 #include <QAction>
 #include <QHBoxLayout>

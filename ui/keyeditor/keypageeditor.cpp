@@ -4,7 +4,6 @@
 #include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
-#include "ui/keyeditor/commandplaces.h"
 #include "ui/keyeditor/editorstack.h"
 #include "ui/keyeditor/keyfooter.h"
 #include "ui/keyeditor/keyformat.h"
@@ -13,6 +12,7 @@
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/workspace/commandplaces.h"
 
 #include <QAction>
 #include <QCoreApplication>

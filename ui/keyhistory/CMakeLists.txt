@@ -59,7 +59,6 @@ etcdscope_room(
   ui_tables
   ui_keytree
   ui_keylist
-  ui_keyeditor
   LIBRARIES
   Qt6::Gui
   Qt6::Network

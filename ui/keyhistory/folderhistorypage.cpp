@@ -2,7 +2,6 @@
 #include "ui/keyhistory/folderhistorypage.h"
 
 #include "core/session/link.h"
-#include "ui/keyeditor/locationrow.h"
 #include "ui/keyhistory/eachchangeview.h"
 #include "ui/keyhistory/historylist.h"
 #include "ui/widgets/cutlabel.h"
@@ -13,6 +12,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/locationrow.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/readingline.h"
 #include "ui/workspace/workspace.h"

@@ -14,6 +14,7 @@ etcdscope_room(
   clocktext.h
   commandoffer.cpp
   commandoffer.h
+  commandplaces.h
   confirmationfield.cpp
   confirmationfield.h
   driverights.cpp
@@ -40,6 +41,8 @@ etcdscope_room(
   listworkspace.h
   location.cpp
   location.h
+  locationrow.cpp
+  locationrow.h
   menusection.cpp
   menusection.h
   opentabs.cpp

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "core/store/keystore.h"
-#include "ui/keyeditor/commandplaces.h"
 #include "ui/keylist/results/resultscope.h"
 #include "ui/keys/commands/keycontext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/commandplaces.h"
 #include "ui/workspace/menusection.h"
 
 #include <QByteArray>

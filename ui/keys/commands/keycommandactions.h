@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/keyeditor/commandplaces.h"
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/commands/keycontext.h"
+#include "ui/workspace/commandplaces.h"
 
 #include <QList>
 #include <QObject>

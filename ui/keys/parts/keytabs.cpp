@@ -3,10 +3,10 @@
 
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
-#include "ui/keyeditor/commandplaces.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keyeditor/keytabbar.h"
 #include "ui/keys/parts/keypanel.h"
+#include "ui/workspace/commandplaces.h"
 
 #include <QMenu>
 

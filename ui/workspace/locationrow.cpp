@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keyeditor/locationrow.h"
+#include "ui/workspace/locationrow.h"
 
-#include "ui/keyeditor/commandplaces.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/layouts.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/commandplaces.h"
 #include "ui/workspace/itempage.h"
 
 #include <QAction>
@@ -43,7 +44,7 @@ QToolButton *newPressedHistoryButton(const CommandPlaces &actions, QWidget *pare
     button->setObjectName(QStringLiteral("historyBack"));
     button->setText(history->iconText());
     button->setIcon(history->icon());
-    button->setToolTip(QCoreApplication::translate("LocationRow", "Close History"));
+    button->setToolTip(plainToolTip(QCoreApplication::translate("LocationRow", "Close History")));
     button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     button->setFocusPolicy(Qt::StrongFocus);
     button->setCheckable(true);
