@@ -150,8 +150,8 @@ class Person:
         """Shows the value as Text, JSON or Hex, and clicks into it."""
         self.clicks(form)
         self.clicks({"Text": "Value as text", "JSON": "Value as formatted JSON*", "Hex": "Value as hex"}[form], "text")
-        if form == "Hex" and not self.desk.has_mouse:
-            self.presses("ctrl+Left")  # to the bytes, where a click lands
+        if form == "Hex":
+            self.presses("ctrl+Left")  # to the bytes: in a wide editor, a click lands among the characters
 
     def finds_in_value(self, text):
         """Finds a text in the editor, which selects it."""
