@@ -33446,8 +33446,8 @@ Nicht verfügbar: %2</translation>
         <translation>Findet Zeichen in dieser Reihenfolge, auch mit Lücken</translation>
     </message>
     <message>
-        <source>Search or go to key</source>
-        <translation>Suche oder Schlüssel</translation>
+        <source>Search keys</source>
+        <translation>Schlüssel suchen</translation>
     </message>
 </context>
 <context>

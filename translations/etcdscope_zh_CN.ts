@@ -33170,8 +33170,8 @@ Not available: %2</source>
         <translation>按顺序匹配字符，允许间隔</translation>
     </message>
     <message>
-        <source>Search or go to key</source>
-        <translation>搜索或转到键</translation>
+        <source>Search keys</source>
+        <translation>搜索键</translation>
     </message>
 </context>
 <context>

@@ -67,7 +67,7 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &results, ConditionSearch &co
     setObjectName(QStringLiteral("searchBar"));
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_field->setObjectName(QStringLiteral("keyFilter"));
-    m_field->setPlaceholderText(tr("Search or go to key"));
+    m_field->setPlaceholderText(tr("Search keys"));
     m_field->setAccessibleName(tr("Search, or type a full key"));
     m_field->installEventFilter(this);
     m_field->showFindShortcut();
