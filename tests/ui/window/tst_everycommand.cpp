@@ -268,6 +268,20 @@ class TestEveryCommand : public QObject, TargetFixture
         return texts;
     }
 
+    /// Whether a sheet still reads what it is going to show. A preview can outlast waitForIdle().
+    [[nodiscard]] bool isSheetReading() const
+    {
+        for (const Sheet *const sheet : window().findChildren<Sheet *>()) {
+            for (const QWidget *const part : sheet->findChildren<QWidget *>()) {
+                const bool saysSo = part->toolTip().contains(u"still being checked") ||
+                                    part->property("text").toString() == u"Reading the keys…";
+                if (part->isVisible() && (saysSo || part->inherits("QProgressBar")))
+                    return true;
+            }
+        }
+        return false;
+    }
+
     /// The commands of all pages. Those of the window and the tab have no target.
     [[nodiscard]] QList<QAction *> pageCommands() const
     {
@@ -400,6 +414,8 @@ class TestEveryCommand : public QObject, TargetFixture
         const bool isCompared = QByteArrayList{"keyTree", "tableRows"}.contains(situation.list);
         if (copies && isCompared && id != "keys.copyManifest" && !soon([] { return !clipboard().isEmpty(); }))
             return "it has copied nothing";
+        if (!soon([this] { return !isSheetReading(); }))
+            return "its sheet does not finish reading";
         QStringList added = traces(showsItsKey);
         added.removeIf([&before](const QString &text) { return before.contains(text); });
         Words meant = wordsIn(added);
