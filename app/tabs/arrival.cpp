@@ -38,6 +38,7 @@ Arrival::Arrival(SessionView &view, const CommandLine &commandLine)
         m_arrived = true; // a later heartbeat is quiet again, but not another arrival
         emit arrived();
     });
+    connect(&view, &SessionView::aboutToBeDestroyed, this, [this] { delete this; });
     Session &session = view.session();
     connect(&session.network(), &NetworkAccess::operationStarted, this, &Arrival::operationStarted);
     connect(&session.network(), &NetworkAccess::operationFinished, this, &Arrival::operationFinished);

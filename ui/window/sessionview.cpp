@@ -122,6 +122,7 @@ SessionView::SessionView(OpenTabs &openTabs, std::unique_ptr<Session> session,
 
 SessionView::~SessionView()
 {
+    emit aboutToBeDestroyed();
     // A session that closes says so, and there is less and less of this view to hear it.
     delete m_readOnly;
     delete m_v2;
@@ -324,7 +325,7 @@ void SessionView::buildLayout()
         middle->addWidget(m_recovery);
     }
     middle->addWidget(m_splitter, 1);
-    middle->addWidget(m_bar); // below the page, so that a message moves no row
+    middle->addWidget(m_bar);            // below the page, so that a message moves no row
     auto *reason = new MessageBar(this); // for panels without a place of their own
     reason->setObjectName(QStringLiteral("session.reason"));
     m_actions.explainIn(this, reason);

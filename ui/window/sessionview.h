@@ -119,6 +119,8 @@ public:
     [[nodiscard]] QString name() const;
 
 signals:
+    /// The pages and the session are still whole. A child that uses them must end now.
+    void aboutToBeDestroyed();
     /// Emitted at most ten times a second.
     void summaryChanged();
     /// A workspace was added, or other actions of a workspace are in front now.

@@ -105,6 +105,7 @@ private slots:
     void treeKeyAndDraftComeBack();
     void aFolderTabComesBack();
     void theKeyOptionDoesNotTakeTheUserAway();
+    void theKeyOptionEndsBeforeThePagesOfItsTab();
     void bothTreesComeBack();
     void whatWasLockedByHandStaysLocked();
     void linksAskFirst();
@@ -349,6 +350,25 @@ void TestSessionRestore::theKeyOptionDoesNotTakeTheUserAway()
         QVERIFY(arrived.wait(30'000));
         QCOMPARE(view->findChild<KeysWorkspace *>()->current().key(), movesOn ? "/mine/y" : "/option/z");
     }
+}
+
+void TestSessionRestore::theKeyOptionEndsBeforeThePagesOfItsTab()
+{
+    ETCDSCOPE_NEEDS_ETCD();
+    EtcdServer server;
+    QVERIFY(server.start());
+    QStringList destroyed;
+    {
+        const QTemporaryDir folder;
+        Run run(folder);
+        SessionView *view = run.show(sessionOn(QString::fromLatin1(server.endpoint())));
+        QTRY_VERIFY_WITH_TIMEOUT(view->workspace("keys"), 30'000);
+        connect(new Arrival(*view, {}), &QObject::destroyed, this,
+                [&] { destroyed += QStringLiteral("arrival"); });
+        connect(view->workspace("keys"), &QObject::destroyed, this,
+                [&] { destroyed += QStringLiteral("page"); });
+    }
+    QCOMPARE(destroyed.join(u' '), u"arrival page");
 }
 
 void TestSessionRestore::aCrashLosesNoPlace()
