@@ -9,6 +9,7 @@
 #include "ui/keytree/keytreeview.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/lookalikes.h"
 #include "ui/text/storetext.h"
 #include "ui/values/linetext.h"
 #include "ui/widgets/framerow.h"
@@ -325,18 +326,18 @@ void KeyTreeDelegate::paintName(QPainter &painter, const QStyleOptionViewItem &i
     const QString before = tree ? tree->namesBefore(index) : QString();
     QString name = before + item.text;
     int width = metrics.horizontalAdvance(name);
-    const bool isCut = width > room;
-    if (isCut) {
+    const bool isAltered = width > room || mayHaveLookalike(name);
+    if (isAltered) {
         name = elideApart(name, tree ? tree->namesOnScreen() : QStringList(), metrics, room);
         width = metrics.horizontalAdvance(name);
     }
     painter.setFont(item.font);
     QRect place = takePlace(width, gap);
-    if (!before.isEmpty() && !isCut) {
+    if (!before.isEmpty() && !isAltered) {
         draw(place, before, muted);
         place.setLeft(place.left() + metrics.horizontalAdvance(before));
     }
-    draw(place, isCut ? name : item.text, item.palette.color(QPalette::Text));
+    draw(place, isAltered ? name : item.text, item.palette.color(QPalette::Text));
 
     if (hasDot) {
         painter.setRenderHint(QPainter::Antialiasing);

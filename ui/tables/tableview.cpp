@@ -2,8 +2,10 @@
 #include "ui/tables/tableview.h"
 
 #include "ui/tables/rowmodel.h"
+#include "ui/text/lookalikes.h"
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/textdirection.h"
 #include "ui/workspace/question.h"
@@ -46,20 +48,18 @@ int widthOfName(const QString &name)
     return QFontMetrics(monospaceFont()).horizontalAdvance(name) + 20;
 }
 
-/// Cuts the end of a name. If a neighbor would then read the same, it cuts what the two have in common.
+/// Cuts the end of a name, unless one of the rows around it would then read the same.
 QString cutRowName(const QModelIndex &cell, const QFontMetrics &font, int width)
 {
+    constexpr int reach = 30; // rows; about a screen
     const QString name = cell.data().toString();
-    const QString cut = font.elidedText(name, Qt::ElideRight, width);
-    qsizetype common = 0;
-    for (const int row : {cell.row() - 1, cell.row() + 1}) {
-        const QString other = cell.siblingAtRow(row).data().toString();
-        common = std::max(common, qsizetype(std::ranges::mismatch(name, other).in1 - name.begin()));
-    }
-    if (cut == name || common < cut.size() - 1)
-        return cut;
-    const qsizetype third = cut.size() / 3;
-    return font.elidedText(name.left(third) + u'…' + name.mid(common - third), Qt::ElideRight, width);
+    if (font.horizontalAdvance(name) <= width && !mayHaveLookalike(name))
+        return name;
+    QStringList others;
+    for (int row = std::max(cell.row() - reach, 0);
+         row <= cell.row() + reach && cell.siblingAtRow(row).isValid(); ++row)
+        others += cell.siblingAtRow(row).data().toString();
+    return elideApart(name, others, font, width, Qt::ElideRight);
 }
 
 /// Whether `event` is about the shortcut of Save or of Stage.

@@ -21,11 +21,17 @@ QString withLatinTwins(const QString &text)
 
 } // namespace
 
+bool mayHaveLookalike(const QString &name)
+{
+    return std::ranges::any_of(name, [](QChar letter) { return letter.unicode() >= 0x80; }) &&
+           withLatinTwins(name) != name;
+}
+
 QString withLookalikesMarked(const QString &name, const QStringList &others)
 {
-    const QString plain = withLatinTwins(name);
-    if (plain == name)
+    if (!mayHaveLookalike(name))
         return name;
+    const QString plain = withLatinTwins(name);
     const auto twin = std::ranges::find_if(
         others, [&](const QString &other) { return other != name && withLatinTwins(other) == plain; });
     if (twin == others.end())

@@ -2,6 +2,7 @@
 #include "ui/widgets/namefit.h"
 
 #include "core/base/printable.h"
+#include "ui/text/lookalikes.h"
 #include "ui/widgets/columnpolicy.h"
 
 #include <algorithm>
@@ -42,6 +43,8 @@ QString listedName(const QByteArray &key)
 QString elideApart(const QString &name, const QStringList &others, const QFontMetrics &metrics, int width,
                    Qt::TextElideMode mode)
 {
+    if (const QString marked = withLookalikesMarked(name, others); marked != name)
+        return elideApart(marked, others, metrics, width, mode);
     QString cut = metrics.elidedText(name, mode, width);
     const qsizetype head = firstDifference(name, cut);
     const auto readsSame = [&](const QString &other) {
@@ -67,11 +70,13 @@ QString fitName(const QStyleOptionViewItem &cell, const QString &name, const QFo
                 Qt::TextElideMode mode)
 {
     QString cut = metrics.elidedText(name, mode, width);
-    ColumnPolicy *const policy =
-        cut != name && cell.index.isValid() ? ColumnPolicy::of(*cell.widget) : nullptr;
+    ColumnPolicy *const policy = (cut != name || mayHaveLookalike(name)) && cell.index.isValid()
+                                     ? ColumnPolicy::of(*cell.widget)
+                                     : nullptr;
     if (!policy)
         return cut;
-    policy->requestRoom(cell.index.column(), metrics.horizontalAdvance(name) + 1 - width);
+    if (cut != name)
+        policy->requestRoom(cell.index.column(), metrics.horizontalAdvance(name) + 1 - width);
     return elideApart(name, policy->textsOnScreen(cell.index.column()), metrics, width, mode);
 }
 

@@ -10,7 +10,8 @@ namespace etcdscope {
 [[nodiscard]] QString listedName(const QByteArray &key);
 
 /// Cuts `name` to `width` pixels. If the usual cut would read like one of `others`, the result keeps the
-/// places in which the names differ: "/servi…/web-1/…onfig".
+/// places in which the names differ: "/servi…/web-1/…onfig". Letters that only look like those of another
+/// name are marked, see withLookalikesMarked().
 [[nodiscard]] QString elideApart(const QString &name, const QStringList &others, const QFontMetrics &metrics,
                                  int width, Qt::TextElideMode mode = Qt::ElideMiddle);
 

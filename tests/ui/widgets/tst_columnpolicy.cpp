@@ -160,6 +160,22 @@ private slots:
         QCOMPARE(list.header()->length(), list.viewport()->width());
     }
 
+    void aLetterThatOnlyLooksLikeAnotherIsMarked()
+    {
+        const QStringList names{u"/config"_s, u"/cоnfig"_s, u"/привет"_s};
+        const auto cell = [&names](const QByteArray &row, int) {
+            return ListCell{.text = names[row.toInt()], .isFixed = true};
+        };
+        GroupedList list({{u"Key"_s}}, GroupedList::Lines::One, cell, nullptr);
+        list.setNumberedRows(size_t(names.size()));
+        list.resize(400, 200);
+        list.show();
+        for (const QString &text : {names[0], u"/c‹о U+043E›nfig"_s, names[2]})
+            QTRY_COMPARE(
+                std::ranges::count(PaintedTexts(*list.viewport()).texts, text, &PaintedTexts::Text::words),
+                1);
+    }
+
     void twoNamesNeverReadTheSame()
     {
         QStringList names;
