@@ -158,6 +158,10 @@ QVariant TableModel::data(const QModelIndex &index, int role) const
                              : row->isDeleted()            ? Glyph::Remove
                              : row->entry.modRevision == 0 ? Glyph::Add
                                                            : Glyph::Edit);
+        if (index.column() == 0)
+            return glyphIcon(row->value().startsWith('{') || row->value().startsWith('[') ? Glyph::Braces
+                                                                                          : Glyph::Lines,
+                             Tone::Muted);
         return {};
     case Qt::FontRole: {
         QFont font = index.column() == 0 ? monospaceFont() : valueCellFont();

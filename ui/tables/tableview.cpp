@@ -98,6 +98,9 @@ protected:
         const auto data = [&](int role) { return m_model.headerData(section, Qt::Horizontal, role); };
         painter->fillRect(area, palette().window());
         painter->fillRect(area.adjusted(0, area.height() - 1, 0, 0), palette().midlight());
+        if (section + 1 < count())
+            painter->fillRect(QRect(area.right(), area.top() + 4, 1, area.height() - 9),
+                              palette().midlight());
         const QVariant isDescending = data(RowModel::descendingRole);
         const QString arrow = !isDescending.isValid() ? QString()
                               : isDescending.toBool() ? QStringLiteral(" ↓")

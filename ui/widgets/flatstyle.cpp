@@ -260,6 +260,10 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, 
         const QRect &place = option->rect;
         painter->fillRect(place, flat::touched(option->palette.color(QPalette::Window), *option));
         painter->fillRect(QRect(place.left(), place.bottom(), place.width(), 1), line);
+        if (const auto *const head = qstyleoption_cast<const QStyleOptionHeader *>(option);
+            head &&
+            (head->position == QStyleOptionHeader::Beginning || head->position == QStyleOptionHeader::Middle))
+            painter->fillRect(QRect(place.right(), place.top() + 4, 1, place.height() - 9), line);
         return;
     }
     if (const auto *item = qstyleoption_cast<const QStyleOptionMenuItem *>(option);
