@@ -249,6 +249,10 @@ void DeleteSheet::showTitle()
         title().setText(tr("Delete %1 from %2?").arg(nameOf(m_selection), target().text()));
     else if (m_preview->state() == BulkPreview::State::Failed)
         title().setText(tr("Delete %1 from %2").arg(subject(), target().text()));
+    else if (m_preview->state() == BulkPreview::State::Ready && m_selection.isOne() &&
+             m_query.text().isEmpty() && !m_selection.copied && !m_selection.only.bytes.isEmpty())
+        title().setText(tr("Delete %1 from %2?").arg(planText(*m_preview->plan()), target().text()) +
+                        QLatin1String("\n\n") + nameOf(m_selection));
     else if (m_preview->state() == BulkPreview::State::Ready)
         title().setText(tr("Delete %1 from %2?").arg(planText(*m_preview->plan()), target().text()));
     else

@@ -122,8 +122,8 @@ void KeyPanel::updateTabBar()
     const bool showsFolder =
         page == m_folder || (page == m_folderHistory && !m_folderHistory->folder().isEmpty());
     m_tabBar->setActive(page == m_page || page == m_history || showsFolder);
-    m_header->setVisible(m_tabBar->count() > 0 &&
-                         (m_tabBar->isActive() || page == m_empty || page == m_folderHistory));
+    m_header->setVisible(m_tabBar->count() > 0 && (m_tabBar->isActive() || page == m_empty ||
+                                                   page == m_folderHistory || page == m_run));
 }
 
 void KeyPanel::offerNewKey()
