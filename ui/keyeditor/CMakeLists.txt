@@ -38,6 +38,7 @@ etcdscope_room(
   leasepanel.h
   newkeypage.cpp
   newkeypage.h
+  newkeypagewriting.cpp
   objectpanel.cpp
   objectpanel.h
   popover.cpp

@@ -76,6 +76,7 @@ public:
     void showLatestReport();
     void restoreSelection(bool scrolls);
     void fillMenu(QMenu &menu);
+    [[nodiscard]] UsageTreemap &treemap() const { return *m_map; }
     [[nodiscard]] bool hasSecret() const { return Query(filter).hasSecret(m_preferences.rules().secrets()); }
 
     UsageBreakdown &q;
@@ -456,6 +457,11 @@ void UsageBreakdown::reveal(const QByteArray &name, bool isFolder)
     d->filter = {};
     d->field->setQuery({});
     d->applyFilterAndGrouping();
+}
+
+UsageTreemap &UsageBreakdown::treemap() const
+{
+    return d->treemap();
 }
 
 QJsonObject UsageBreakdown::saveState() const

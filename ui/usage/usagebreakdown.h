@@ -10,6 +10,7 @@ class QMenu;
 
 namespace etcdscope {
 
+class UsageTreemap;
 class ActionRegistry;
 class Session;
 class SessionUsage;
@@ -33,6 +34,7 @@ public:
     void reveal(const QByteArray &name, bool isFolder);
     [[nodiscard]] QJsonObject saveState() const;
     void restoreState(const QJsonObject &state);
+    [[nodiscard]] UsageTreemap &treemap() const;
 
 private:
     class Private;

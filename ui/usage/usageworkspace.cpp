@@ -107,8 +107,7 @@ void UsageWorkspace::buildPage()
         return;
     auto *const page = new UsagePage(m_session, *m_usage, *m_target, m_actions, m_registry, m_sheets);
     m_breakdown = &page->breakdown();
-    connect(page->findChild<UsageTreemap *>(), &UsageTreemap::folderChanged, this,
-            &UsageWorkspace::locationChanged);
+    connect(&m_breakdown->treemap(), &UsageTreemap::folderChanged, this, &UsageWorkspace::locationChanged);
     m_sheets->setPage(page);
     m_breakdown->reveal({}, false);
     if (!m_state.isEmpty())
@@ -158,7 +157,8 @@ void UsageWorkspace::selectRow(const QByteArray &name, bool isFolder)
 
 void UsageWorkspace::fillLocation(Location &location) const
 {
-    if (auto *const map = findChild<UsageTreemap *>(); map && map->canGoBack() && map->isVisibleTo(this))
+    if (auto *const map = m_breakdown ? &m_breakdown->treemap() : nullptr;
+        map && map->canGoBack() && map->isVisibleTo(this))
         location.uncover = [map] { map->goBack(); };
 }
 

@@ -19,8 +19,10 @@ constexpr int cardEdge = 12; // the margin above the first part and below the la
 constexpr int cardMargin = 16;
 constexpr int cardDigits = 86; // a one-column card's maximum width in characters, for readability
 
+} // namespace
+
 /// A scroll area whose size hint is its content's height at the current width. QScrollArea only guesses.
-class FittingArea final : public QScrollArea
+class Card::FittingArea final : public QScrollArea
 {
 public:
     FittingArea(QWidget *content, QWidget *parent)
@@ -82,12 +84,11 @@ private:
     int m_asked = 0;
 };
 
-} // namespace
-
 Card::Card(QWidget *parent)
     : QWidget(parent)
     , m_box(new QWidget(this))
     , m_parts(new QVBoxLayout(new QWidget(m_box)))
+    , m_area(new FittingArea(m_parts->parentWidget(), m_box))
     , m_buttons(new FrameRow(FrameRow::Kind::Actions, m_box))
     , m_column(new QVBoxLayout(this))
     , m_row(new QHBoxLayout)
@@ -98,7 +99,7 @@ Card::Card(QWidget *parent)
     auto *const inside = new QVBoxLayout(m_box);
     inside->setContentsMargins(1, 1, 1, 1);
     inside->setSpacing(0);
-    inside->addWidget(new FittingArea(m_parts->parentWidget(), m_box), 1);
+    inside->addWidget(m_area, 1);
     inside->addWidget(m_buttons);
     setColumns(1);
     m_box->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
@@ -157,16 +158,14 @@ void Card::center()
 
 void Card::reserveLines(int lines)
 {
-    auto *const area = static_cast<FittingArea *>(m_box->findChild<QScrollArea *>());
-    area->spare = lines * fontMetrics().height();
-    area->held = 0;
-    area->updateGeometry();
+    m_area->spare = lines * fontMetrics().height();
+    m_area->held = 0;
+    m_area->updateGeometry();
 }
 
 void Card::holdHeight()
 {
-    auto *const area = static_cast<FittingArea *>(m_box->findChild<QScrollArea *>());
-    area->held = area->sizeHint().height();
+    m_area->held = m_area->sizeHint().height();
 }
 
 QHBoxLayout &Card::buttons() const

@@ -40,8 +40,11 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    class FittingArea;
+
     QWidget *m_box;
     QVBoxLayout *m_parts;
+    FittingArea *m_area;
     FrameRow *m_buttons;
     QVBoxLayout *m_column;
     QHBoxLayout *m_row;
