@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   changereplay.cpp
   changereplay.h
+  changesearch.cpp
+  changesearch.h
   deletionsearch.cpp
   deletionsearch.h
   folderhistory.cpp
@@ -13,6 +15,8 @@ etcdscope_room(
   indexscan.h
   journalvalues.cpp
   journalvalues.h
+  keychange.cpp
+  keychange.h
   keyhistory.cpp
   keyhistory.h
   keytimeline.cpp
@@ -29,6 +33,8 @@ etcdscope_room(
   paststore.h
   pastvalues.cpp
   pastvalues.h
+  restoreplan.cpp
+  restoreplan.h
   restoring.cpp
   restoring.h
   revisioncomparison.cpp
@@ -36,6 +42,9 @@ etcdscope_room(
   visit.h
   USES
   base
+  values
+  preferences
+  query
   store
   keys
   edit)

@@ -66,7 +66,7 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/datadir"),
          rooms("base text kubernetes values preferences store snapshot keys query edit")},
         {QStringLiteral("core/transactions"), rooms("base text validation store keys edit")},
-        {QStringLiteral("core/history"), rooms("base store keys edit")},
+        {QStringLiteral("core/history"), rooms("base values preferences store keys query edit")},
         {QStringLiteral("core/watch"), rooms("base text values preferences store keys query edit history")},
         {QStringLiteral("core/coordination"), rooms("base kubernetes store keys edit")},
         {QStringLiteral("core/cluster"), rooms("base store")},
