@@ -1014,10 +1014,6 @@
 <context>
     <name>ChangeText</name>
     <message>
-        <source>slot %1 · %2</source>
-        <translation>Slot %1 · %2</translation>
-    </message>
-    <message>
         <source>Sent a transaction</source>
         <translation>Transaktion gesendet</translation>
     </message>
@@ -1105,18 +1101,6 @@
         <translation>%1 → %2</translation>
     </message>
     <message>
-        <source>TTL %1</source>
-        <translation>TTL %1</translation>
-    </message>
-    <message>
-        <source>lease %1</source>
-        <translation>Lease %1</translation>
-    </message>
-    <message>
-        <source>TTL removed</source>
-        <translation>TTL entfernt</translation>
-    </message>
-    <message>
         <source>This key no longer exists.</source>
         <translation>Dieser Schlüssel existiert nicht mehr.</translation>
     </message>
@@ -1200,14 +1184,6 @@
             <numerusform>%Ln ältere Änderung aus Platzgründen entfernt</numerusform>
             <numerusform>%Ln ältere Änderungen aus Platzgründen entfernt</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>value and lease unchanged</source>
-        <translation>Wert und Lease unverändert</translation>
-    </message>
-    <message>
-        <source>value unchanged</source>
-        <translation>Wert unverändert</translation>
     </message>
     <message>
         <source>The lease of this key changed at %1.</source>
@@ -7598,23 +7574,6 @@ Lease %2, dezimal %3</translation>
         <translation>Eine Lease mit dieser ID existiert bereits.</translation>
     </message>
     <message>
-        <source>The cluster did not answer, so the change may or may not have happened.</source>
-        <translation>Der Cluster hat nicht geantwortet; ob die Änderung erfolgt ist, ist unbekannt.</translation>
-    </message>
-    <message>
-        <source>Nothing was written.</source>
-        <translation>Nichts wurde geschrieben.</translation>
-    </message>
-    <message>
-        <source>Only %1 of %2 keys were written.</source>
-        <translation>Nur %1 von %2 Schlüsseln wurden geschrieben.</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>two sentences</comment>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
         <source>ended at an unknown time</source>
         <translation>beendet, Zeit unbekannt</translation>
     </message>
@@ -7645,10 +7604,6 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>no renewal seen yet</source>
         <translation>noch keine Erneuerung</translation>
-    </message>
-    <message>
-        <source>Keys that another client has changed in the meantime were skipped.</source>
-        <translation>Inzwischen von anderen Clients geänderte Schlüssel wurden übersprungen.</translation>
     </message>
 </context>
 <context>
@@ -9855,6 +9810,31 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>The lease of this key has ended.</source>
         <translation>Die Lease dieses Schlüssels ist beendet.</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, so the change may or may not have happened.</source>
+        <translation>Der Cluster hat nicht geantwortet; ob die Änderung erfolgt ist, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Nothing was written.</source>
+        <translation>Nichts wurde geschrieben.</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 keys were written.</source>
+        <translation>Nur %1 von %2 Schlüsseln wurden geschrieben.</translation>
+    </message>
+    <message>
+        <source>Keys that another client has changed in the meantime were skipped.</source>
+        <translation>Inzwischen von anderen Clients geänderte Schlüssel wurden übersprungen.</translation>
+    </message>
+    <message>
+        <source>The lease does not exist. It may have expired.</source>
+        <translation>Die Lease existiert nicht. Sie ist möglicherweise abgelaufen.</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1 %2</translation>
     </message>
 </context>
 <context>
@@ -14055,6 +14035,37 @@ Exit-Status: 0, wenn nichts gefunden wurde, 1 bei einer Warnung oder Schlimmerem
     </message>
 </context>
 <context>
+    <name>StagedReview</name>
+    <message>
+        <source>slot %1 · %2</source>
+        <translation>Slot %1 · %2</translation>
+    </message>
+    <message>
+        <source>TTL %1</source>
+        <translation>TTL %1</translation>
+    </message>
+    <message>
+        <source>lease unknown</source>
+        <translation>Lease unbekannt</translation>
+    </message>
+    <message>
+        <source>lease %1</source>
+        <translation>Lease %1</translation>
+    </message>
+    <message>
+        <source>TTL removed</source>
+        <translation>TTL entfernt</translation>
+    </message>
+    <message>
+        <source>value and lease unchanged</source>
+        <translation>Wert und Lease unverändert</translation>
+    </message>
+    <message>
+        <source>value unchanged</source>
+        <translation>Wert unverändert</translation>
+    </message>
+</context>
+<context>
     <name>StoreWords</name>
     <message>
         <source>revision %1</source>
@@ -17835,28 +17846,8 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::BaselineChooser</name>
     <message>
-        <source>Visit</source>
-        <translation>Besuch</translation>
-    </message>
-    <message>
-        <source>A visit</source>
-        <translation>Ein Besuch</translation>
-    </message>
-    <message>
         <source>Revision or time</source>
         <translation>Revision oder Zeit</translation>
-    </message>
-    <message>
-        <source>File…</source>
-        <translation>Datei…</translation>
-    </message>
-    <message>
-        <source>Compare with a snapshot or an export</source>
-        <translation>Mit einem Snapshot oder Export vergleichen</translation>
-    </message>
-    <message>
-        <source>Since</source>
-        <translation>Seit</translation>
     </message>
     <message>
         <source>Last visit, %1</source>
@@ -17902,6 +17893,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Etcdscope has no record of that time. The list starts at %1, the last one known before it, so it may include older changes.</source>
         <translation>Etcdscope hat zu dieser Zeit keine Aufzeichnung. Die Liste beginnt bei %1, der letzten davor bekannten, und kann deshalb ältere Änderungen enthalten.</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>Bis</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Jetzt</translation>
+    </message>
+    <message>
+        <source>The beginning</source>
+        <translation>Anfang</translation>
+    </message>
+    <message>
+        <source>Snapshot or Export…</source>
+        <translation>Snapshot oder Export…</translation>
     </message>
 </context>
 <context>
@@ -19285,10 +19296,6 @@ Nicht verfügbar: %2</translation>
         <translation>Gleiche Werte, andere Bytes.</translation>
     </message>
     <message>
-        <source>Enter another key to compare.</source>
-        <translation>Zum Vergleich anderen Schlüssel eingeben.</translation>
-    </message>
-    <message>
         <source>%1 · shown with its staged change</source>
         <translation>%1 · mit vorgemerkter Änderung</translation>
     </message>
@@ -19363,6 +19370,34 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The data of a Secret can only be copied to another Secret.</source>
         <translation>Die Daten eines Secrets lassen sich nur in ein anderes Secret kopieren.</translation>
+    </message>
+    <message>
+        <source>Left revision</source>
+        <translation>Linke Revision</translation>
+    </message>
+    <message>
+        <source>Right revision</source>
+        <translation>Rechte Revision</translation>
+    </message>
+    <message>
+        <source>Revision: latest</source>
+        <translation>Revision: neueste</translation>
+    </message>
+    <message>
+        <source>Enter the revision as a number or a time, or leave it empty for the latest.</source>
+        <translation>Geben Sie die Revision als Zahl oder Zeit ein, oder lassen Sie das Feld für die neueste leer.</translation>
+    </message>
+    <message>
+        <source>This key did not exist then.</source>
+        <translation>Diesen Schlüssel gab es damals nicht.</translation>
+    </message>
+    <message>
+        <source>Enter another key or revision to compare.</source>
+        <translation>Geben Sie zum Vergleich einen anderen Schlüssel oder eine andere Revision ein.</translation>
+    </message>
+    <message>
+        <source>A past revision cannot be changed.</source>
+        <translation>Eine frühere Revision lässt sich nicht ändern.</translation>
     </message>
 </context>
 <context>
@@ -21352,66 +21387,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::EachChangeView</name>
     <message>
-        <source>Browse Keys Then</source>
-        <translation>Damalige Schlüssel</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>Wiederherstellen…</translation>
-    </message>
-    <message>
-        <source>The v2 API has no history. These are the changes that this tab has seen.</source>
-        <translation>Die v2-API hat keinen Verlauf. Dies sind die Änderungen, die dieser Tab gesehen hat.</translation>
-    </message>
-    <message>
-        <source>Reading the history…</source>
-        <translation>Der Verlauf wird gelesen…</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Stopp</translation>
-    </message>
-    <message>
-        <source>The history was not read. %1</source>
-        <translation>Der Verlauf wurde nicht gelesen. %1</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>Erneut versuchen</translation>
-    </message>
-    <message>
-        <source>Changes may be missing, because the keys had to be loaded again.</source>
-        <translation>Es können Änderungen fehlen, weil die Schlüssel neu geladen werden mussten.</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>Neu laden</translation>
-    </message>
-    <message>
-        <source>Only the newest %1 changes are kept. Those up to %2 were dropped.</source>
-        <translation>Nur die neuesten %1 Änderungen werden behalten. Die bis %2 wurden verworfen.</translation>
-    </message>
-    <message>
-        <source>Changes up to %1 may be missing.</source>
-        <translation>Änderungen bis %1 können fehlen.</translation>
-    </message>
-    <message>
-        <source>Reading back to %1 can delay other clients&apos; writes.</source>
-        <translation>Das Lesen zurück bis %1 kann Schreibvorgänge anderer Clients verzögern.</translation>
-    </message>
-    <message>
-        <source>Read Further</source>
-        <translation>Weiter zurück lesen</translation>
-    </message>
-    <message>
-        <source>etcd does not confirm that it has sent all changes.</source>
-        <translation>etcd bestätigt nicht, dass es alle Änderungen gesendet hat.</translation>
-    </message>
-    <message>
-        <source>The connection is not live, so new changes may be missing.</source>
-        <translation>Die Verbindung ist nicht live, daher können neue Änderungen fehlen.</translation>
-    </message>
-    <message>
         <source>Loading history…</source>
         <translation>Verlauf wird geladen…</translation>
     </message>
@@ -21432,27 +21407,12 @@ Nicht verfügbar: %2</translation>
         <translation>Neue Änderungen erscheinen hier.</translation>
     </message>
     <message>
-        <source>Show Older Changes</source>
-        <translation>Ältere Änderungen zeigen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln change(s)</source>
-        <translation>
-            <numerusform>%Ln Änderung</numerusform>
-            <numerusform>%Ln Änderungen</numerusform>
-        </translation>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
     </message>
     <message>
-        <source>Keys as of %1</source>
-        <translation>Schlüssel bei %1</translation>
-    </message>
-    <message>
-        <source>Revision %1 was compacted.</source>
-        <translation>Revision %1 wurde kompaktiert.</translation>
-    </message>
-    <message>
-        <source>The history before %1 was compacted.</source>
-        <translation>Der Verlauf vor %1 wurde kompaktiert.</translation>
+        <source>Clear From and To</source>
+        <translation>Von und Bis leeren</translation>
     </message>
 </context>
 <context>
@@ -22791,30 +22751,62 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::FolderHistoryPage</name>
+    <name>etcdscope::FolderChangeSource</name>
     <message>
-        <source>All Keys</source>
-        <translation>Alle Schlüssel</translation>
+        <source>The v2 API has no history. These are the changes that this tab has seen.</source>
+        <translation>Die v2-API hat keinen Verlauf. Dies sind die Änderungen, die dieser Tab gesehen hat.</translation>
     </message>
     <message>
-        <source>Each Change</source>
-        <translation>Jede Änderung</translation>
+        <source>Reading the history…</source>
+        <translation>Der Verlauf wird gelesen…</translation>
     </message>
     <message>
-        <source>Summary</source>
-        <translation>Übersicht</translation>
+        <source>Stop</source>
+        <translation>Stopp</translation>
     </message>
     <message>
-        <source>Filter keys</source>
-        <translation>Schlüssel filtern</translation>
+        <source>The history was not read. %1</source>
+        <translation>Der Verlauf wurde nicht gelesen. %1</translation>
     </message>
     <message>
-        <source>All keys</source>
-        <translation>Alle Schlüssel</translation>
+        <source>Retry</source>
+        <translation>Erneut versuchen</translation>
     </message>
     <message>
-        <source>since %1</source>
-        <translation>seit %1</translation>
+        <source>Changes may be missing, because the keys had to be loaded again.</source>
+        <translation>Es können Änderungen fehlen, weil die Schlüssel neu geladen werden mussten.</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
+    </message>
+    <message>
+        <source>Only the newest %1 changes are kept. Those up to %2 were dropped.</source>
+        <translation>Nur die neuesten %1 Änderungen werden behalten. Die bis %2 wurden verworfen.</translation>
+    </message>
+    <message>
+        <source>Changes up to %1 may be missing.</source>
+        <translation>Änderungen bis %1 können fehlen.</translation>
+    </message>
+    <message>
+        <source>Reading back to %1 can delay other clients&apos; writes.</source>
+        <translation>Das Lesen zurück bis %1 kann Schreibvorgänge anderer Clients verzögern.</translation>
+    </message>
+    <message>
+        <source>Read Further</source>
+        <translation>Weiter zurück lesen</translation>
+    </message>
+    <message>
+        <source>The history before %1 was compacted.</source>
+        <translation>Der Verlauf vor %1 wurde kompaktiert.</translation>
+    </message>
+    <message>
+        <source>etcd does not confirm that it has sent all changes.</source>
+        <translation>etcd bestätigt nicht, dass es alle Änderungen gesendet hat.</translation>
+    </message>
+    <message>
+        <source>The connection is not live, so new changes may be missing.</source>
+        <translation>Die Verbindung ist nicht live, daher können neue Änderungen fehlen.</translation>
     </message>
 </context>
 <context>
@@ -23517,6 +23509,83 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::HistoryFooter</name>
+    <message>
+        <source>Restore This Version…</source>
+        <translation>Version zurückholen…</translation>
+    </message>
+    <message>
+        <source>Select one version.</source>
+        <translation>Wählen Sie eine Version.</translation>
+    </message>
+    <message>
+        <source>A deletion has no value. Select the version below it.</source>
+        <translation>Eine Löschung hat keinen Wert. Wählen Sie die Version darunter.</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Lädt…</translation>
+    </message>
+    <message>
+        <source>This value is unavailable.</source>
+        <translation>Dieser Wert ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>The key has this value now.</source>
+        <translation>Der Schlüssel hat jetzt diesen Wert.</translation>
+    </message>
+    <message>
+        <source>Browse at %1</source>
+        <translation>Stand %1</translation>
+    </message>
+    <message>
+        <source>Shows all keys as they were at this revision</source>
+        <translation>Zeigt alle Schlüssel, wie sie bei dieser Revision waren</translation>
+    </message>
+    <message>
+        <source>This user may not write this key.</source>
+        <translation>Dieser Benutzer darf diesen Schlüssel nicht schreiben.</translation>
+    </message>
+    <message>
+        <source>Makes the key as it was then. Later changes are overwritten.</source>
+        <translation>Setzt den Schlüssel auf den damaligen Stand. Spätere Änderungen werden überschrieben.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Revert %Ln Change(s)…</source>
+        <translation>
+            <numerusform>%Ln Änderung zurücknehmen…</numerusform>
+            <numerusform>%Ln Änderungen zurücknehmen…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Revert…</source>
+        <translation>Zurücknehmen…</translation>
+    </message>
+    <message>
+        <source>Takes back the selected changes. Later changes are kept.</source>
+        <translation>Nimmt die gewählten Änderungen zurück. Spätere Änderungen bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Revert keeps later changes.</source>
+        <translation>Spätere Änderungen bleiben beim Zurücknehmen erhalten.</translation>
+    </message>
+    <message>
+        <source>Show in WAL</source>
+        <translation>Im WAL zeigen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Revert %Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln Änderung zurücknehmen</numerusform>
+            <numerusform>%Ln Änderungen zurücknehmen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore %1 as it was at %2</source>
+        <translation>%1 auf %2 zurückholen</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::HistoryList</name>
     <message>
         <source>Changes</source>
@@ -23529,17 +23598,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No change selected</source>
         <translation>Keine Änderung ausgewählt</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) changed at once</source>
-        <translation>
-            <numerusform>%Ln Schlüssel zugleich geändert</numerusform>
-            <numerusform>%Ln Schlüssel zugleich geändert</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>They changed in one transaction, or with one lease. Select one to see its diff.</source>
-        <translation>Sie haben sich in einer Transaktion oder mit einer Lease geändert. Wählen Sie einen aus, um sein Diff zu sehen.</translation>
     </message>
     <message>
         <source>Compacted</source>
@@ -23596,6 +23654,49 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Loading…</source>
         <translation>Lädt…</translation>
+    </message>
+    <message>
+        <source>revisions %1 to %2</source>
+        <translation>Revisionen %1 bis %2</translation>
+    </message>
+    <message>
+        <source>indexes %1 to %2</source>
+        <translation>Indizes %1 bis %2</translation>
+    </message>
+    <message>
+        <source>A value is no longer available, so there is no diff.</source>
+        <translation>Ein Wert ist nicht mehr verfügbar, daher gibt es keinen Diff.</translation>
+    </message>
+    <message>
+        <source>Too many changes</source>
+        <translation>Zu viele Änderungen</translation>
+    </message>
+    <message>
+        <source>Select at most %1 changes, or use Summary.</source>
+        <translation>Wählen Sie höchstens %1 Änderungen oder nutzen Sie die Übersicht.</translation>
+    </message>
+    <message>
+        <source>These values are unavailable</source>
+        <translation>Diese Werte sind nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>They have more than 64 MiB. Select fewer changes.</source>
+        <translation>Sie haben mehr als 64 MiB. Wählen Sie weniger Änderungen.</translation>
+    </message>
+    <message>
+        <source>The key was created and deleted again.</source>
+        <translation>Der Schlüssel wurde erstellt und wieder gelöscht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln Änderung</numerusform>
+            <numerusform>%Ln Änderungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1, %2</translation>
     </message>
 </context>
 <context>
@@ -23745,6 +23846,122 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Change</source>
         <translation>Änderung</translation>
+    </message>
+    <message>
+        <source>match added</source>
+        <translation>Treffer hinzugefügt</translation>
+    </message>
+    <message>
+        <source>match removed</source>
+        <translation>Treffer entfernt</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HistoryPage</name>
+    <message>
+        <source>All Keys</source>
+        <translation>Alle Schlüssel</translation>
+    </message>
+    <message>
+        <source>Show Transaction</source>
+        <translation>Transaktion zeigen</translation>
+    </message>
+    <message>
+        <source>History actions</source>
+        <translation>Aktionen für den Verlauf</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <translation>bis</translation>
+    </message>
+    <message>
+        <source>Each Change</source>
+        <translation>Jede Änderung</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Zusammenfassung</translation>
+    </message>
+    <message>
+        <source>Lists all keys that changed in this revision</source>
+        <translation>Listet alle Schlüssel auf, die sich in dieser Revision geändert haben</translation>
+    </message>
+    <message>
+        <source>A key&apos;s History cannot be limited by a file, or by a visit before a restore. Use Summary in the History of its folder.</source>
+        <translation>Der Verlauf eines Schlüssels lässt sich nicht durch eine Datei oder einen Besuch vor einer Wiederherstellung begrenzen. Nutzen Sie die Übersicht im Verlauf seines Ordners.</translation>
+    </message>
+    <message>
+        <source>Enter a later point in To than in From.</source>
+        <translation>Geben Sie bei „Bis“ einen späteren Punkt ein als bei „Von“.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln Änderung</numerusform>
+            <numerusform>%Ln Änderungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All keys</source>
+        <translation>Alle Schlüssel</translation>
+    </message>
+    <message>
+        <source>after %1</source>
+        <translation>nach %1</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>bis %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln change(s), back to %1.</source>
+        <translation>
+            <numerusform>%Ln Änderung durchsucht, zurück bis %1.</numerusform>
+            <numerusform>%Ln Änderungen durchsucht, zurück bis %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare Selected Versions</source>
+        <translation>Gewählte Versionen vergleichen</translation>
+    </message>
+    <message>
+        <source>Compare with Current</source>
+        <translation>Mit aktuellem Wert vergleichen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HistorySearchBar</name>
+    <message>
+        <source>Search names and values</source>
+        <translation>Namen und Werte suchen</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stopp</translation>
+    </message>
+    <message>
+        <source>The search has failed. %1</source>
+        <translation>Die Suche ist fehlgeschlagen. %1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>The search was stopped.</source>
+        <translation>Die Suche wurde angehalten.</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Fortsetzen</translation>
     </message>
 </context>
 <context>
@@ -24414,6 +24631,65 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::KeyChangeSource</name>
+    <message>
+        <source>Versions: %1 in the cluster</source>
+        <translation>Versionen: %1 im Cluster</translation>
+    </message>
+    <message>
+        <source>Versions: %1 in the database</source>
+        <translation>Versionen: %1 in der Datenbank</translation>
+    </message>
+    <message>
+        <source>Versions: %1 in the snapshot</source>
+        <translation>Versionen: %1 im Snapshot</translation>
+    </message>
+    <message>
+        <source>%1 stored locally</source>
+        <translation>%1 lokal gespeichert</translation>
+    </message>
+    <message>
+        <source>%1 in the WAL</source>
+        <translation>%1 im WAL</translation>
+    </message>
+    <message>
+        <source>%1 unavailable</source>
+        <translation>%1 nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>The history could not be read. %1</source>
+        <translation>Der Verlauf ließ sich nicht lesen. %1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>The v2 API has no history. These versions come from local data.</source>
+        <translation>Die v2-API hat keinen Verlauf. Diese Versionen stammen aus den lokalen Daten.</translation>
+    </message>
+    <message>
+        <source>Only the newest versions were read. For older ones, use Browse Past Keys.</source>
+        <translation>Nur die neuesten Versionen wurden gelesen. Für ältere nutzen Sie „Frühere Schlüssel durchsehen“.</translation>
+    </message>
+    <message>
+        <source>The history before %1 was compacted.</source>
+        <translation>Der Verlauf vor %1 wurde kompaktiert.</translation>
+    </message>
+    <message>
+        <source>No versions were found.</source>
+        <translation>Es wurden keine Versionen gefunden.</translation>
+    </message>
+    <message>
+        <source>If the key was created and deleted earlier, those versions may be missing.</source>
+        <translation>Wurde der Schlüssel früher angelegt und gelöscht, können diese Versionen fehlen.</translation>
+    </message>
+    <message>
+        <source>Show Keys with This Prefix</source>
+        <translation>Schlüssel mit diesem Präfix zeigen</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::KeyColumns</name>
     <message>
         <source>Key</source>
@@ -24681,10 +24957,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>History</source>
         <translation>Verlauf</translation>
-    </message>
-    <message>
-        <source>versions, restore a value</source>
-        <translation>Versionen, Wert wiederherstellen</translation>
     </message>
     <message>
         <source>&amp;Watch</source>
@@ -25162,6 +25434,10 @@ Nicht verfügbar: %2</translation>
         <source>Widen</source>
         <translation>Verbreitern</translation>
     </message>
+    <message>
+        <source>versions, restore a value, revert a change</source>
+        <translation>Versionen, Wert zurückholen, Änderung zurücknehmen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyCopier</name>
@@ -25277,6 +25553,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>with your unsaved changes</source>
         <translation>mit Ihren ungespeicherten Änderungen</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: the value of this version is unavailable</source>
+        <translation>Nichts kopiert: Der Wert dieser Version ist nicht verfügbar</translation>
     </message>
 </context>
 <context>
@@ -25412,157 +25692,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This key looks like a row of the typed table in slot %1. Editing it here does not update indexes.</source>
         <translation>Dieser Schlüssel sieht aus wie eine Zeile der typisierten Tabelle in Slot %1. Eine Änderung hier ändert keinen Index.</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::KeyHistoryPage</name>
-    <message>
-        <source>Copy Value</source>
-        <translation>Wert kopieren</translation>
-    </message>
-    <message>
-        <source>Stage</source>
-        <translation>Vormerken</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>Wiederherstellen…</translation>
-    </message>
-    <message>
-        <source>The history could not be read. %1</source>
-        <translation>Der Verlauf ließ sich nicht lesen. %1</translation>
-    </message>
-    <message>
-        <source>If the key was created and deleted earlier, those versions may be missing.</source>
-        <translation>Wurde der Schlüssel früher angelegt und gelöscht, können diese Versionen fehlen.</translation>
-    </message>
-    <message>
-        <source>This user may not write this key.</source>
-        <translation>Dieser Benutzer darf diesen Schlüssel nicht schreiben.</translation>
-    </message>
-    <message>
-        <source>The key has this value now.</source>
-        <translation>Der Schlüssel hat jetzt diesen Wert.</translation>
-    </message>
-    <message>
-        <source>Restoring creates the key again.</source>
-        <translation>Wiederherstellen legt den Schlüssel neu an.</translation>
-    </message>
-    <message>
-        <source>Restoring removes the lease: the key had none then.</source>
-        <translation>Wiederherstellen entfernt die Lease: Der Schlüssel hatte damals keine.</translation>
-    </message>
-    <message>
-        <source>Value of %1 copied</source>
-        <translation>Wert von %1 kopiert</translation>
-    </message>
-    <message>
-        <source>Restoring attaches the key to the lease it had then, %1.</source>
-        <translation>Wiederherstellen hängt den Schlüssel an seine damalige Lease %1.</translation>
-    </message>
-    <message>
-        <source>This value is not text. Copy it from the Hex view.</source>
-        <translation>Dieser Wert ist kein Text. Kopieren Sie ihn aus der Hex-Ansicht.</translation>
-    </message>
-    <message>
-        <source>entry %1</source>
-        <translation>Eintrag %1</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>Erneut versuchen</translation>
-    </message>
-    <message>
-        <source>%1 stored locally</source>
-        <translation>%1 lokal gespeichert</translation>
-    </message>
-    <message>
-        <source>%1 in the WAL</source>
-        <translation>%1 im WAL</translation>
-    </message>
-    <message>
-        <source>%1 unavailable</source>
-        <translation>%1 nicht verfügbar</translation>
-    </message>
-    <message>
-        <source>The v2 API has no history. These versions come from local data.</source>
-        <translation>Die v2-API hat keinen Verlauf. Diese Versionen stammen aus den lokalen Daten.</translation>
-    </message>
-    <message>
-        <source>Only the value is restored: its lease at that time is not known.</source>
-        <translation>Nur der Wert wird wiederhergestellt: Die damalige Lease ist unbekannt.</translation>
-    </message>
-    <message>
-        <source>Show in WAL</source>
-        <translation>Im WAL zeigen</translation>
-    </message>
-    <message>
-        <source>Replace your unsaved edit of this key with the selected version?</source>
-        <translation>Ihre ungespeicherte Änderung an diesem Schlüssel durch die gewählte Version ersetzen?</translation>
-    </message>
-    <message>
-        <source>Replace the staged change of this key with the selected version?</source>
-        <translation>Die vorgemerkte Änderung dieses Schlüssels durch die gewählte Version ersetzen?</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <translation>Ersetzen</translation>
-    </message>
-    <message>
-        <source>Loading history…</source>
-        <translation>Verlauf wird geladen…</translation>
-    </message>
-    <message>
-        <source>Compare with Current</source>
-        <translation>Mit aktuellem Wert vergleichen</translation>
-    </message>
-    <message>
-        <source>Show Transaction</source>
-        <translation>Transaktion zeigen</translation>
-    </message>
-    <message>
-        <source>Browse Keys Then</source>
-        <translation>Damalige Schlüssel</translation>
-    </message>
-    <message>
-        <source>Lists all keys that changed in this revision</source>
-        <translation>Listet alle Schlüssel auf, die sich in dieser Revision geändert haben</translation>
-    </message>
-    <message>
-        <source>History actions</source>
-        <translation>Aktionen für den Verlauf</translation>
-    </message>
-    <message>
-        <source>Only the newest versions were read. For older ones, use “Browse Keys Then”.</source>
-        <translation>Nur die neuesten Versionen wurden gelesen. Ältere zeigt „Damalige Schlüssel“.</translation>
-    </message>
-    <message>
-        <source>No versions were found.</source>
-        <translation>Es wurden keine Versionen gefunden.</translation>
-    </message>
-    <message>
-        <source>Show Keys with This Prefix</source>
-        <translation>Schlüssel mit diesem Präfix zeigen</translation>
-    </message>
-    <message>
-        <source>Restores the value of %1.</source>
-        <translation>Holt den Wert von %1 zurück.</translation>
-    </message>
-    <message>
-        <source>The history before %1 was compacted.</source>
-        <translation>Der Verlauf vor %1 wurde kompaktiert.</translation>
-    </message>
-    <message>
-        <source>Versions: %1 in the cluster</source>
-        <translation>Versionen: %1 im Cluster</translation>
-    </message>
-    <message>
-        <source>Versions: %1 in the database</source>
-        <translation>Versionen: %1 in der Datenbank</translation>
-    </message>
-    <message>
-        <source>Versions: %1 in the snapshot</source>
-        <translation>Versionen: %1 im Snapshot</translation>
     </message>
 </context>
 <context>
@@ -32549,6 +32678,109 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::RestoreSheet</name>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>und %Ln weiterer</numerusform>
+            <numerusform>und %Ln weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <comment>what is done, the connection</comment>
+        <translation>%1 in %2</translation>
+    </message>
+    <message>
+        <source>Revert</source>
+        <translation>Zurücknehmen</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Wiederherstellen</translation>
+    </message>
+    <message>
+        <source>What will be written</source>
+        <translation>Was geschrieben wird</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Lädt…</translation>
+    </message>
+    <message>
+        <source>The values have more than 64 MiB. Select fewer changes.</source>
+        <translation>Die Werte haben mehr als 64 MiB. Wählen Sie weniger Änderungen.</translation>
+    </message>
+    <message>
+        <source>The keys could not be read. %1</source>
+        <translation>Die Schlüssel ließen sich nicht lesen. %1</translation>
+    </message>
+    <message>
+        <source>Continue in Changes</source>
+        <translation>Weiter in Änderungen</translation>
+    </message>
+    <message>
+        <source>Nothing</source>
+        <translation>Nichts</translation>
+    </message>
+    <message>
+        <source>A later change collides with this one.</source>
+        <translation>Eine spätere Änderung kollidiert mit dieser.</translation>
+    </message>
+    <message>
+        <source>Reading the keys…</source>
+        <translation>Die Schlüssel werden gelesen…</translation>
+    </message>
+    <message>
+        <source>Later changes are kept in %1.</source>
+        <translation>Spätere Änderungen bleiben in %1 erhalten.</translation>
+    </message>
+    <message>
+        <source>Nothing is written until you apply it in Changes.</source>
+        <translation>Geschrieben wird erst in „Änderungen“.</translation>
+    </message>
+    <message>
+        <source>There is nothing else to write.</source>
+        <translation>Sonst gibt es nichts zu schreiben.</translation>
+    </message>
+    <message>
+        <source>There is nothing to write: the keys are like this already.</source>
+        <translation>Es gibt nichts zu schreiben: Die Schlüssel sind schon so.</translation>
+    </message>
+    <message>
+        <source>This deletes %1.</source>
+        <translation>Dies löscht %1.</translation>
+    </message>
+    <message>
+        <source>A later change collides in %1. You choose what to keep in the next step.</source>
+        <translation>Eine spätere Änderung kollidiert in %1. Im nächsten Schritt wählen Sie, was bleibt.</translation>
+    </message>
+    <message>
+        <source>The lease of %1 has ended. You choose a TTL in the next step.</source>
+        <translation>Die Lease von %1 ist beendet. Im nächsten Schritt wählen Sie eine TTL.</translation>
+    </message>
+    <message>
+        <source>The lease of %1 at that time is not known, so only the value is restored.</source>
+        <translation>Die damalige Lease von %1 ist unbekannt, daher wird nur der Wert zurückgeholt.</translation>
+    </message>
+    <message>
+        <source>Skipped, because the value was compacted: %1.</source>
+        <translation>Übersprungen, weil der Wert kompaktiert wurde: %1.</translation>
+    </message>
+    <message>
+        <source>Skipped, because only its holder may write a lock: %1.</source>
+        <translation>Übersprungen, weil nur ihr Inhaber eine Sperre schreiben darf: %1.</translation>
+    </message>
+    <message>
+        <source>Staged %1.</source>
+        <translation>%1 vorgemerkt.</translation>
+    </message>
+    <message>
+        <source>Skipped, because of an unsaved edit or a staged change: %1.</source>
+        <translation>Übersprungen wegen einer ungespeicherten Bearbeitung oder vorgemerkten Änderung: %1.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::RestoredPage</name>
     <message>
         <source>%1 was open when you quit</source>
@@ -32773,6 +33005,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Visit: %1, revision %2</source>
         <translation>Besuch: %1, Revision %2</translation>
+    </message>
+    <message>
+        <source>compacted before revision %1</source>
+        <translation>kompaktiert vor Revision %1</translation>
     </message>
 </context>
 <context>
@@ -34987,10 +35223,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ihr letzter Besuch wird gesucht…</translation>
     </message>
     <message>
-        <source>Since when?</source>
-        <translation>Seit wann?</translation>
-    </message>
-    <message>
         <source>Enter a revision or a time above, such as “yesterday” or “2 h”, or choose a snapshot or an export.</source>
         <translation>Geben Sie oben eine Revision oder eine Zeit wie „gestern“ oder „2 h“ ein, oder wählen Sie einen Snapshot oder einen Export.</translation>
     </message>
@@ -35139,10 +35371,6 @@ Nicht verfügbar: %2</translation>
         <translation>Was sich geändert hat</translation>
     </message>
     <message>
-        <source>Nothing is written until you apply it in Changes.</source>
-        <translation>Geschrieben wird erst in „Änderungen“.</translation>
-    </message>
-    <message>
         <source>Changed</source>
         <translation>Geändert</translation>
     </message>
@@ -35153,25 +35381,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Created</source>
         <translation>Erstellt</translation>
-    </message>
-    <message>
-        <source>Stage Restore</source>
-        <translation>Wiederherstellung vormerken</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stage Restore of %Ln Key(s)</source>
-        <translation>
-            <numerusform>Wiederherstellung vormerken (%Ln)</numerusform>
-            <numerusform>Wiederherstellung vormerken (%Ln)</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Staged %1.</source>
-        <translation>%1 vorgemerkt.</translation>
-    </message>
-    <message>
-        <source>The first is selected.</source>
-        <translation>Der erste ist ausgewählt.</translation>
     </message>
     <message>
         <source>Keys marked “?” may have existed before, so check them one by one.</source>
@@ -35188,6 +35397,33 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1:</source>
         <translation>%1:</translation>
+    </message>
+    <message>
+        <source>Makes the checked keys as they were at From. Later changes are overwritten.</source>
+        <translation>Setzt die angehakten Schlüssel auf den Stand bei „Von“. Spätere Änderungen werden überschrieben.</translation>
+    </message>
+    <message>
+        <source>From when?</source>
+        <translation>Ab wann?</translation>
+    </message>
+    <message>
+        <source>A file can only be compared with the present. Clear the field To.</source>
+        <translation>Eine Datei lässt sich nur mit der Gegenwart vergleichen. Leeren Sie das Feld „Bis“.</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Wiederherstellen…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %Ln Key(s)…</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wiederherstellen…</numerusform>
+            <numerusform>%Ln Schlüssel wiederherstellen…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore %1 as of %2</source>
+        <translation>%1 mit Stand %2 wiederherstellen</translation>
     </message>
 </context>
 <context>
@@ -35979,13 +36215,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::TimeSlider</name>
-    <message>
-        <source>compacted before revision %1</source>
-        <translation>kompaktiert vor Revision %1</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::TimeToLiveField</name>
     <message>
         <source>TTL</source>
@@ -36233,6 +36462,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Past keys · read-only</source>
         <translation>Frühere Schlüssel</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
     </message>
 </context>
 <context>

@@ -1557,16 +1557,6 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::EachChangeView</name>
-    <message numerus="yes">
-        <source>%Ln change(s)</source>
-        <translation>
-            <numerusform>%Ln change</numerusform>
-            <numerusform>%Ln changes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::EndpointLearning</name>
     <message numerus="yes">
         <source>%n endpoint(s) added for this session: %1</source>
@@ -1716,12 +1706,29 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::HistoryFooter</name>
+    <message numerus="yes">
+        <source>Revert %Ln Change(s)…</source>
+        <translation>
+            <numerusform>Revert %Ln Change…</numerusform>
+            <numerusform>Revert %Ln Changes…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Revert %Ln change(s)</source>
+        <translation>
+            <numerusform>Revert %Ln change</numerusform>
+            <numerusform>Revert %Ln changes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::HistoryList</name>
     <message numerus="yes">
-        <source>%Ln key(s) changed at once</source>
+        <source>%Ln change(s)</source>
         <translation>
-            <numerusform>%Ln key changed at once</numerusform>
-            <numerusform>%Ln keys changed at once</numerusform>
+            <numerusform>%Ln change</numerusform>
+            <numerusform>%Ln changes</numerusform>
         </translation>
     </message>
 </context>
@@ -1739,6 +1746,23 @@
         <translation>
             <numerusform>%Ln key at once</numerusform>
             <numerusform>%Ln keys at once</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HistoryPage</name>
+    <message numerus="yes">
+        <source>%Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln change</numerusform>
+            <numerusform>%Ln changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln change(s), back to %1.</source>
+        <translation>
+            <numerusform>Searched %Ln change, back to %1.</numerusform>
+            <numerusform>Searched %Ln changes, back to %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -2226,6 +2250,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::RestoreSheet</name>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>and %Ln more</numerusform>
+            <numerusform>and %Ln more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ReviewPage</name>
     <message numerus="yes">
         <source>Copies the diff of %Ln key(s), with secrets masked.</source>
@@ -2330,10 +2364,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Stage Restore of %Ln Key(s)</source>
+        <source>Restore %Ln Key(s)…</source>
         <translation>
-            <numerusform>Stage Restore of %Ln Key</numerusform>
-            <numerusform>Stage Restore of %Ln Keys</numerusform>
+            <numerusform>Restore %Ln Key…</numerusform>
+            <numerusform>Restore %Ln Keys…</numerusform>
         </translation>
     </message>
 </context>

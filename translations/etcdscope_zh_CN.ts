@@ -1008,10 +1008,6 @@
 <context>
     <name>ChangeText</name>
     <message>
-        <source>slot %1 · %2</source>
-        <translation>槽位 %1 · %2</translation>
-    </message>
-    <message>
         <source>Sent a transaction</source>
         <translation>发送了事务</translation>
     </message>
@@ -1098,18 +1094,6 @@
         <translation>%1 → %2</translation>
     </message>
     <message>
-        <source>TTL %1</source>
-        <translation>TTL %1</translation>
-    </message>
-    <message>
-        <source>lease %1</source>
-        <translation>租约 %1</translation>
-    </message>
-    <message>
-        <source>TTL removed</source>
-        <translation>移除 TTL</translation>
-    </message>
-    <message>
         <source>This key no longer exists.</source>
         <translation>此键已不存在。</translation>
     </message>
@@ -1190,14 +1174,6 @@
         <translation>
             <numerusform>为腾出空间已丢弃 %Ln 条较早的修改</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>value and lease unchanged</source>
-        <translation>值和租约不变</translation>
-    </message>
-    <message>
-        <source>value unchanged</source>
-        <translation>值不变</translation>
     </message>
     <message>
         <source>The lease of this key changed at %1.</source>
@@ -7558,23 +7534,6 @@ Lease %2, in decimal %3</source>
         <translation>已存在此 ID 的租约。</translation>
     </message>
     <message>
-        <source>The cluster did not answer, so the change may or may not have happened.</source>
-        <translation>集群未响应，变更可能已生效，也可能没有。</translation>
-    </message>
-    <message>
-        <source>Nothing was written.</source>
-        <translation>未写入任何内容。</translation>
-    </message>
-    <message>
-        <source>Only %1 of %2 keys were written.</source>
-        <translation>%2 个键中只写入了 %1 个。</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>two sentences</comment>
-        <translation>%1%2</translation>
-    </message>
-    <message>
         <source>ended at an unknown time</source>
         <translation>已结束，时间未知</translation>
     </message>
@@ -7605,10 +7564,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>no renewal seen yet</source>
         <translation>尚未观察到续约</translation>
-    </message>
-    <message>
-        <source>Keys that another client has changed in the meantime were skipped.</source>
-        <translation>已跳过在此期间被其他客户端更改的键。</translation>
     </message>
 </context>
 <context>
@@ -9790,6 +9745,31 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>The lease of this key has ended.</source>
         <translation>此键的租约已结束。</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, so the change may or may not have happened.</source>
+        <translation>集群未响应，变更可能已生效，也可能没有。</translation>
+    </message>
+    <message>
+        <source>Nothing was written.</source>
+        <translation>未写入任何内容。</translation>
+    </message>
+    <message>
+        <source>Only %1 of %2 keys were written.</source>
+        <translation>%2 个键中只写入了 %1 个。</translation>
+    </message>
+    <message>
+        <source>Keys that another client has changed in the meantime were skipped.</source>
+        <translation>已跳过在此期间被其他客户端更改的键。</translation>
+    </message>
+    <message>
+        <source>The lease does not exist. It may have expired.</source>
+        <translation>租约不存在，可能已过期。</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1%2</translation>
     </message>
 </context>
 <context>
@@ -13947,6 +13927,37 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 after an 
     </message>
 </context>
 <context>
+    <name>StagedReview</name>
+    <message>
+        <source>slot %1 · %2</source>
+        <translation>槽位 %1 · %2</translation>
+    </message>
+    <message>
+        <source>TTL %1</source>
+        <translation>TTL %1</translation>
+    </message>
+    <message>
+        <source>lease unknown</source>
+        <translation>租约未知</translation>
+    </message>
+    <message>
+        <source>lease %1</source>
+        <translation>租约 %1</translation>
+    </message>
+    <message>
+        <source>TTL removed</source>
+        <translation>移除 TTL</translation>
+    </message>
+    <message>
+        <source>value and lease unchanged</source>
+        <translation>值和租约不变</translation>
+    </message>
+    <message>
+        <source>value unchanged</source>
+        <translation>值不变</translation>
+    </message>
+</context>
+<context>
     <name>StoreWords</name>
     <message>
         <source>revision %1</source>
@@ -17674,28 +17685,8 @@ Not available: %2</source>
 <context>
     <name>etcdscope::BaselineChooser</name>
     <message>
-        <source>Visit</source>
-        <translation>访问</translation>
-    </message>
-    <message>
-        <source>A visit</source>
-        <translation>某次访问</translation>
-    </message>
-    <message>
         <source>Revision or time</source>
         <translation>修订版本或时间</translation>
-    </message>
-    <message>
-        <source>File…</source>
-        <translation>文件…</translation>
-    </message>
-    <message>
-        <source>Compare with a snapshot or an export</source>
-        <translation>与快照或导出文件比较</translation>
-    </message>
-    <message>
-        <source>Since</source>
-        <translation>起点</translation>
     </message>
     <message>
         <source>Last visit, %1</source>
@@ -17741,6 +17732,26 @@ Not available: %2</source>
     <message>
         <source>Etcdscope has no record of that time. The list starts at %1, the last one known before it, so it may include older changes.</source>
         <translation>Etcdscope 没有该时间的记录。列表从此前最后已知的%1 开始，因此可能包含更早的变更。</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>从</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>到</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>现在</translation>
+    </message>
+    <message>
+        <source>The beginning</source>
+        <translation>最开始</translation>
+    </message>
+    <message>
+        <source>Snapshot or Export…</source>
+        <translation>快照或导出文件…</translation>
     </message>
 </context>
 <context>
@@ -19109,10 +19120,6 @@ Not available: %2</source>
         <translation>解码后的值相同，字节不同。</translation>
     </message>
     <message>
-        <source>Enter another key to compare.</source>
-        <translation>请输入另一个键进行比较。</translation>
-    </message>
-    <message>
         <source>%1 · shown with its staged change</source>
         <translation>%1 · 含已暂存的更改</translation>
     </message>
@@ -19187,6 +19194,34 @@ Not available: %2</source>
     <message>
         <source>The data of a Secret can only be copied to another Secret.</source>
         <translation>Secret 的数据只能复制到另一个 Secret。</translation>
+    </message>
+    <message>
+        <source>Left revision</source>
+        <translation>左侧修订版本</translation>
+    </message>
+    <message>
+        <source>Right revision</source>
+        <translation>右侧修订版本</translation>
+    </message>
+    <message>
+        <source>Revision: latest</source>
+        <translation>修订版本：最新</translation>
+    </message>
+    <message>
+        <source>Enter the revision as a number or a time, or leave it empty for the latest.</source>
+        <translation>请以数字或时间输入修订版本，或留空以使用最新版本。</translation>
+    </message>
+    <message>
+        <source>This key did not exist then.</source>
+        <translation>当时此键不存在。</translation>
+    </message>
+    <message>
+        <source>Enter another key or revision to compare.</source>
+        <translation>请输入另一个键或修订版本进行比较。</translation>
+    </message>
+    <message>
+        <source>A past revision cannot be changed.</source>
+        <translation>过去的修订版本无法更改。</translation>
     </message>
 </context>
 <context>
@@ -21158,66 +21193,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::EachChangeView</name>
     <message>
-        <source>Browse Keys Then</source>
-        <translation>浏览当时的键</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>恢复…</translation>
-    </message>
-    <message>
-        <source>The v2 API has no history. These are the changes that this tab has seen.</source>
-        <translation>v2 API 没有历史。这些是此标签页看到的变更。</translation>
-    </message>
-    <message>
-        <source>Reading the history…</source>
-        <translation>正在读取历史…</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>The history was not read. %1</source>
-        <translation>未读取历史。%1</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>重试</translation>
-    </message>
-    <message>
-        <source>Changes may be missing, because the keys had to be loaded again.</source>
-        <translation>由于键已重新加载，可能缺少部分变更。</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>重新加载</translation>
-    </message>
-    <message>
-        <source>Only the newest %1 changes are kept. Those up to %2 were dropped.</source>
-        <translation>仅保留最新的 %1 项变更。%2 及之前的已丢弃。</translation>
-    </message>
-    <message>
-        <source>Changes up to %1 may be missing.</source>
-        <translation>可能缺少%1 及之前的变更。</translation>
-    </message>
-    <message>
-        <source>Reading back to %1 can delay other clients&apos; writes.</source>
-        <translation>回读到%1 可能会延迟其他客户端的写入。</translation>
-    </message>
-    <message>
-        <source>Read Further</source>
-        <translation>继续读取</translation>
-    </message>
-    <message>
-        <source>etcd does not confirm that it has sent all changes.</source>
-        <translation>etcd 不会确认已发送所有变更。</translation>
-    </message>
-    <message>
-        <source>The connection is not live, so new changes may be missing.</source>
-        <translation>连接不是实时的，可能缺少新的变更。</translation>
-    </message>
-    <message>
         <source>Loading history…</source>
         <translation>正在加载历史…</translation>
     </message>
@@ -21238,26 +21213,12 @@ Not available: %2</source>
         <translation>新的变更会显示在这里。</translation>
     </message>
     <message>
-        <source>Show Older Changes</source>
-        <translation>显示更早的变更</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln change(s)</source>
-        <translation>
-            <numerusform>%Ln 项变更</numerusform>
-        </translation>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
     </message>
     <message>
-        <source>Keys as of %1</source>
-        <translation>%1 时的键</translation>
-    </message>
-    <message>
-        <source>Revision %1 was compacted.</source>
-        <translation>修订版本 %1 已被压缩。</translation>
-    </message>
-    <message>
-        <source>The history before %1 was compacted.</source>
-        <translation>%1 之前的历史已被压缩。</translation>
+        <source>Clear From and To</source>
+        <translation>清空起止点</translation>
     </message>
 </context>
 <context>
@@ -22587,30 +22548,62 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::FolderHistoryPage</name>
+    <name>etcdscope::FolderChangeSource</name>
     <message>
-        <source>All Keys</source>
-        <translation>所有键</translation>
+        <source>The v2 API has no history. These are the changes that this tab has seen.</source>
+        <translation>v2 API 没有历史。这些是此标签页看到的变更。</translation>
     </message>
     <message>
-        <source>Each Change</source>
-        <translation>每项变更</translation>
+        <source>Reading the history…</source>
+        <translation>正在读取历史…</translation>
     </message>
     <message>
-        <source>Summary</source>
-        <translation>摘要</translation>
+        <source>Stop</source>
+        <translation>停止</translation>
     </message>
     <message>
-        <source>Filter keys</source>
-        <translation>筛选键</translation>
+        <source>The history was not read. %1</source>
+        <translation>未读取历史。%1</translation>
     </message>
     <message>
-        <source>All keys</source>
-        <translation>所有键</translation>
+        <source>Retry</source>
+        <translation>重试</translation>
     </message>
     <message>
-        <source>since %1</source>
-        <translation>自%1 起</translation>
+        <source>Changes may be missing, because the keys had to be loaded again.</source>
+        <translation>由于键已重新加载，可能缺少部分变更。</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>重新加载</translation>
+    </message>
+    <message>
+        <source>Only the newest %1 changes are kept. Those up to %2 were dropped.</source>
+        <translation>仅保留最新的 %1 项变更。%2 及之前的已丢弃。</translation>
+    </message>
+    <message>
+        <source>Changes up to %1 may be missing.</source>
+        <translation>可能缺少%1 及之前的变更。</translation>
+    </message>
+    <message>
+        <source>Reading back to %1 can delay other clients&apos; writes.</source>
+        <translation>回读到%1 可能会延迟其他客户端的写入。</translation>
+    </message>
+    <message>
+        <source>Read Further</source>
+        <translation>继续读取</translation>
+    </message>
+    <message>
+        <source>The history before %1 was compacted.</source>
+        <translation>%1 之前的历史已被压缩。</translation>
+    </message>
+    <message>
+        <source>etcd does not confirm that it has sent all changes.</source>
+        <translation>etcd 不会确认已发送所有变更。</translation>
+    </message>
+    <message>
+        <source>The connection is not live, so new changes may be missing.</source>
+        <translation>连接不是实时的，可能缺少新的变更。</translation>
     </message>
 </context>
 <context>
@@ -23303,6 +23296,81 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::HistoryFooter</name>
+    <message>
+        <source>Restore This Version…</source>
+        <translation>恢复此版本…</translation>
+    </message>
+    <message>
+        <source>Select one version.</source>
+        <translation>请选择一个版本。</translation>
+    </message>
+    <message>
+        <source>A deletion has no value. Select the version below it.</source>
+        <translation>删除没有值。请选择它下面的版本。</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>This value is unavailable.</source>
+        <translation>此值不可用。</translation>
+    </message>
+    <message>
+        <source>The key has this value now.</source>
+        <translation>此键当前就是这个值。</translation>
+    </message>
+    <message>
+        <source>Browse at %1</source>
+        <translation>浏览 %1</translation>
+    </message>
+    <message>
+        <source>Shows all keys as they were at this revision</source>
+        <translation>显示所有键在此修订版本时的状态</translation>
+    </message>
+    <message>
+        <source>This user may not write this key.</source>
+        <translation>此用户无权写入此键。</translation>
+    </message>
+    <message>
+        <source>Makes the key as it was then. Later changes are overwritten.</source>
+        <translation>将键恢复到当时的状态。之后的变更会被覆盖。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Revert %Ln Change(s)…</source>
+        <translation>
+            <numerusform>回退 %Ln 项变更…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Revert…</source>
+        <translation>回退…</translation>
+    </message>
+    <message>
+        <source>Takes back the selected changes. Later changes are kept.</source>
+        <translation>回退所选的变更。之后的变更会保留。</translation>
+    </message>
+    <message>
+        <source>Revert keeps later changes.</source>
+        <translation>回退会保留之后的变更。</translation>
+    </message>
+    <message>
+        <source>Show in WAL</source>
+        <translation>在 WAL 中显示</translation>
+    </message>
+    <message numerus="yes">
+        <source>Revert %Ln change(s)</source>
+        <translation>
+            <numerusform>回退 %Ln 项变更</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore %1 as it was at %2</source>
+        <translation>将 %1 恢复到%2</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::HistoryList</name>
     <message>
         <source>Changes</source>
@@ -23315,16 +23383,6 @@ Not available: %2</source>
     <message>
         <source>No change selected</source>
         <translation>未选择变更</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) changed at once</source>
-        <translation>
-            <numerusform>%Ln 个键同时变更</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>They changed in one transaction, or with one lease. Select one to see its diff.</source>
-        <translation>它们在同一事务中或随同一租约变更。选择一个以查看差异。</translation>
     </message>
     <message>
         <source>Compacted</source>
@@ -23381,6 +23439,48 @@ Not available: %2</source>
     <message>
         <source>Loading…</source>
         <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>revisions %1 to %2</source>
+        <translation>修订版本 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>indexes %1 to %2</source>
+        <translation>索引 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>A value is no longer available, so there is no diff.</source>
+        <translation>某个值已不可用，因此没有差异可显示。</translation>
+    </message>
+    <message>
+        <source>Too many changes</source>
+        <translation>变更过多</translation>
+    </message>
+    <message>
+        <source>Select at most %1 changes, or use Summary.</source>
+        <translation>最多选择 %1 项变更，或使用摘要。</translation>
+    </message>
+    <message>
+        <source>These values are unavailable</source>
+        <translation>这些值不可用</translation>
+    </message>
+    <message>
+        <source>They have more than 64 MiB. Select fewer changes.</source>
+        <translation>它们超过 64 MiB。请少选一些变更。</translation>
+    </message>
+    <message>
+        <source>The key was created and deleted again.</source>
+        <translation>该键被创建后又被删除。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln 项变更</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <translation>%1，%2</translation>
     </message>
 </context>
 <context>
@@ -23528,6 +23628,120 @@ Not available: %2</source>
     <message>
         <source>Change</source>
         <translation>变更</translation>
+    </message>
+    <message>
+        <source>match added</source>
+        <translation>新增匹配</translation>
+    </message>
+    <message>
+        <source>match removed</source>
+        <translation>移除匹配</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HistoryPage</name>
+    <message>
+        <source>All Keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>Show Transaction</source>
+        <translation>显示事务</translation>
+    </message>
+    <message>
+        <source>History actions</source>
+        <translation>历史操作</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>从</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <translation>到</translation>
+    </message>
+    <message>
+        <source>Each Change</source>
+        <translation>每项变更</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Lists all keys that changed in this revision</source>
+        <translation>列出在此修订版本中变更的所有键</translation>
+    </message>
+    <message>
+        <source>A key&apos;s History cannot be limited by a file, or by a visit before a restore. Use Summary in the History of its folder.</source>
+        <translation>键的历史不能以文件或恢复之前的访问为界。请使用其文件夹历史中的摘要。</translation>
+    </message>
+    <message>
+        <source>Enter a later point in To than in From.</source>
+        <translation>终点必须晚于起点。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln 项变更</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>after %1</source>
+        <translation>%1 之后</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>直到 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Searched %Ln change(s), back to %1.</source>
+        <translation>
+            <numerusform>已搜索 %Ln 项变更，回溯到%1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare Selected Versions</source>
+        <translation>比较所选版本</translation>
+    </message>
+    <message>
+        <source>Compare with Current</source>
+        <translation>与当前值比较</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HistorySearchBar</name>
+    <message>
+        <source>Search names and values</source>
+        <translation>搜索名称和值</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>正在搜索…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>The search has failed. %1</source>
+        <translation>搜索失败。%1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>The search was stopped.</source>
+        <translation>搜索已停止。</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
     </message>
 </context>
 <context>
@@ -24193,6 +24407,65 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::KeyChangeSource</name>
+    <message>
+        <source>Versions: %1 in the cluster</source>
+        <translation>集群中有 %1 个版本</translation>
+    </message>
+    <message>
+        <source>Versions: %1 in the database</source>
+        <translation>数据库中有 %1 个版本</translation>
+    </message>
+    <message>
+        <source>Versions: %1 in the snapshot</source>
+        <translation>快照中有 %1 个版本</translation>
+    </message>
+    <message>
+        <source>%1 stored locally</source>
+        <translation>本地保存 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 in the WAL</source>
+        <translation>WAL 中 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 unavailable</source>
+        <translation>%1 个不可用</translation>
+    </message>
+    <message>
+        <source>The history could not be read. %1</source>
+        <translation>无法读取历史。%1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>The v2 API has no history. These versions come from local data.</source>
+        <translation>v2 API 没有历史。这些版本来自本地数据。</translation>
+    </message>
+    <message>
+        <source>Only the newest versions were read. For older ones, use Browse Past Keys.</source>
+        <translation>只读取了最新的版本。更早的版本请浏览过去的键。</translation>
+    </message>
+    <message>
+        <source>The history before %1 was compacted.</source>
+        <translation>%1 之前的历史已被压缩。</translation>
+    </message>
+    <message>
+        <source>No versions were found.</source>
+        <translation>未找到任何版本。</translation>
+    </message>
+    <message>
+        <source>If the key was created and deleted earlier, those versions may be missing.</source>
+        <translation>如果此键更早时曾被创建又删除，那些版本可能缺失。</translation>
+    </message>
+    <message>
+        <source>Show Keys with This Prefix</source>
+        <translation>显示具有此前缀的键</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::KeyColumns</name>
     <message>
         <source>Key</source>
@@ -24459,10 +24732,6 @@ Not available: %2</source>
     <message>
         <source>History</source>
         <translation>历史</translation>
-    </message>
-    <message>
-        <source>versions, restore a value</source>
-        <translation>版本, 恢复值</translation>
     </message>
     <message>
         <source>&amp;Watch</source>
@@ -24940,6 +25209,10 @@ Not available: %2</source>
         <source>Widen</source>
         <translation>加宽</translation>
     </message>
+    <message>
+        <source>versions, restore a value, revert a change</source>
+        <translation>版本, 恢复值, 回退变更</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyCopier</name>
@@ -25048,6 +25321,10 @@ Not available: %2</source>
     <message>
         <source>with your unsaved changes</source>
         <translation>包含未保存的更改</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: the value of this version is unavailable</source>
+        <translation>未复制任何内容：此版本的值不可用</translation>
     </message>
 </context>
 <context>
@@ -25182,157 +25459,6 @@ Not available: %2</source>
     <message>
         <source>This key looks like a row of the typed table in slot %1. Editing it here does not update indexes.</source>
         <translation>此键像是槽位 %1 中类型化表的一行。在此编辑不会更新索引。</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::KeyHistoryPage</name>
-    <message>
-        <source>Copy Value</source>
-        <translation>复制值</translation>
-    </message>
-    <message>
-        <source>Stage</source>
-        <translation>暂存</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>恢复…</translation>
-    </message>
-    <message>
-        <source>The history could not be read. %1</source>
-        <translation>无法读取历史。%1</translation>
-    </message>
-    <message>
-        <source>If the key was created and deleted earlier, those versions may be missing.</source>
-        <translation>如果此键更早时曾被创建又删除，那些版本可能缺失。</translation>
-    </message>
-    <message>
-        <source>This user may not write this key.</source>
-        <translation>此用户无权写入此键。</translation>
-    </message>
-    <message>
-        <source>The key has this value now.</source>
-        <translation>此键当前就是这个值。</translation>
-    </message>
-    <message>
-        <source>Restoring creates the key again.</source>
-        <translation>恢复会重新创建此键。</translation>
-    </message>
-    <message>
-        <source>Restoring removes the lease: the key had none then.</source>
-        <translation>恢复会解除租约：该键当时没有租约。</translation>
-    </message>
-    <message>
-        <source>Value of %1 copied</source>
-        <translation>已复制%1的值</translation>
-    </message>
-    <message>
-        <source>Restoring attaches the key to the lease it had then, %1.</source>
-        <translation>恢复会将键附加到它当时的租约 %1。</translation>
-    </message>
-    <message>
-        <source>This value is not text. Copy it from the Hex view.</source>
-        <translation>此值不是文本。请从十六进制视图复制。</translation>
-    </message>
-    <message>
-        <source>entry %1</source>
-        <translation>条目 %1</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>重试</translation>
-    </message>
-    <message>
-        <source>%1 stored locally</source>
-        <translation>本地保存 %1 个</translation>
-    </message>
-    <message>
-        <source>%1 in the WAL</source>
-        <translation>WAL 中 %1 个</translation>
-    </message>
-    <message>
-        <source>%1 unavailable</source>
-        <translation>%1 个不可用</translation>
-    </message>
-    <message>
-        <source>The v2 API has no history. These versions come from local data.</source>
-        <translation>v2 API 没有历史。这些版本来自本地数据。</translation>
-    </message>
-    <message>
-        <source>Only the value is restored: its lease at that time is not known.</source>
-        <translation>只恢复值：当时的租约未知。</translation>
-    </message>
-    <message>
-        <source>Show in WAL</source>
-        <translation>在 WAL 中显示</translation>
-    </message>
-    <message>
-        <source>Replace your unsaved edit of this key with the selected version?</source>
-        <translation>要用所选版本替换你对此键的未保存编辑吗？</translation>
-    </message>
-    <message>
-        <source>Replace the staged change of this key with the selected version?</source>
-        <translation>要用所选版本替换此键的暂存变更吗？</translation>
-    </message>
-    <message>
-        <source>Replace</source>
-        <translation>替换</translation>
-    </message>
-    <message>
-        <source>Loading history…</source>
-        <translation>正在加载历史…</translation>
-    </message>
-    <message>
-        <source>Compare with Current</source>
-        <translation>与当前值比较</translation>
-    </message>
-    <message>
-        <source>Show Transaction</source>
-        <translation>显示事务</translation>
-    </message>
-    <message>
-        <source>Browse Keys Then</source>
-        <translation>浏览当时的键</translation>
-    </message>
-    <message>
-        <source>Lists all keys that changed in this revision</source>
-        <translation>列出在此修订版本中变更的所有键</translation>
-    </message>
-    <message>
-        <source>History actions</source>
-        <translation>历史操作</translation>
-    </message>
-    <message>
-        <source>Only the newest versions were read. For older ones, use “Browse Keys Then”.</source>
-        <translation>只读取了最新的版本。更早的版本请使用“浏览当时的键”。</translation>
-    </message>
-    <message>
-        <source>No versions were found.</source>
-        <translation>未找到任何版本。</translation>
-    </message>
-    <message>
-        <source>Show Keys with This Prefix</source>
-        <translation>显示具有此前缀的键</translation>
-    </message>
-    <message>
-        <source>Restores the value of %1.</source>
-        <translation>恢复%1 的值。</translation>
-    </message>
-    <message>
-        <source>The history before %1 was compacted.</source>
-        <translation>%1 之前的历史已被压缩。</translation>
-    </message>
-    <message>
-        <source>Versions: %1 in the cluster</source>
-        <translation>集群中有 %1 个版本</translation>
-    </message>
-    <message>
-        <source>Versions: %1 in the database</source>
-        <translation>数据库中有 %1 个版本</translation>
-    </message>
-    <message>
-        <source>Versions: %1 in the snapshot</source>
-        <translation>快照中有 %1 个版本</translation>
     </message>
 </context>
 <context>
@@ -32276,6 +32402,108 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::RestoreSheet</name>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>及另外 %Ln 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <comment>what is done, the connection</comment>
+        <translation>%1，范围：%2</translation>
+    </message>
+    <message>
+        <source>Revert</source>
+        <translation>回退</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>What will be written</source>
+        <translation>将写入的内容</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>The values have more than 64 MiB. Select fewer changes.</source>
+        <translation>这些值超过 64 MiB。请少选一些变更。</translation>
+    </message>
+    <message>
+        <source>The keys could not be read. %1</source>
+        <translation>无法读取这些键。%1</translation>
+    </message>
+    <message>
+        <source>Continue in Changes</source>
+        <translation>在“变更”中继续</translation>
+    </message>
+    <message>
+        <source>Nothing</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>A later change collides with this one.</source>
+        <translation>之后的变更与此变更冲突。</translation>
+    </message>
+    <message>
+        <source>Reading the keys…</source>
+        <translation>正在读取键…</translation>
+    </message>
+    <message>
+        <source>Later changes are kept in %1.</source>
+        <translation>%1 中之后的变更会保留。</translation>
+    </message>
+    <message>
+        <source>Nothing is written until you apply it in Changes.</source>
+        <translation>在“变更”中应用之前不会写入任何内容。</translation>
+    </message>
+    <message>
+        <source>There is nothing else to write.</source>
+        <translation>没有其他可写入的内容。</translation>
+    </message>
+    <message>
+        <source>There is nothing to write: the keys are like this already.</source>
+        <translation>没有可写入的内容：这些键已是如此。</translation>
+    </message>
+    <message>
+        <source>This deletes %1.</source>
+        <translation>这将删除 %1。</translation>
+    </message>
+    <message>
+        <source>A later change collides in %1. You choose what to keep in the next step.</source>
+        <translation>%1 与之后的变更冲突。下一步由你选择保留哪个。</translation>
+    </message>
+    <message>
+        <source>The lease of %1 has ended. You choose a TTL in the next step.</source>
+        <translation>%1 的租约已结束。下一步由你选择 TTL。</translation>
+    </message>
+    <message>
+        <source>The lease of %1 at that time is not known, so only the value is restored.</source>
+        <translation>%1 当时的租约未知，因此只恢复值。</translation>
+    </message>
+    <message>
+        <source>Skipped, because the value was compacted: %1.</source>
+        <translation>因值已被压缩而跳过：%1。</translation>
+    </message>
+    <message>
+        <source>Skipped, because only its holder may write a lock: %1.</source>
+        <translation>因只有持有者才能写入锁而跳过：%1。</translation>
+    </message>
+    <message>
+        <source>Staged %1.</source>
+        <translation>已暂存 %1。</translation>
+    </message>
+    <message>
+        <source>Skipped, because of an unsaved edit or a staged change: %1.</source>
+        <translation>因有未保存的编辑或已暂存的变更而跳过：%1。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::RestoredPage</name>
     <message>
         <source>%1 was open when you quit</source>
@@ -32499,6 +32727,10 @@ Not available: %2</source>
     <message>
         <source>Visit: %1, revision %2</source>
         <translation>访问：%1，修订版本 %2</translation>
+    </message>
+    <message>
+        <source>compacted before revision %1</source>
+        <translation>修订版本 %1 之前已压缩</translation>
     </message>
 </context>
 <context>
@@ -34706,10 +34938,6 @@ Not available: %2</source>
         <translation>正在查找你的上次访问…</translation>
     </message>
     <message>
-        <source>Since when?</source>
-        <translation>从何时起？</translation>
-    </message>
-    <message>
         <source>Enter a revision or a time above, such as “yesterday” or “2 h”, or choose a snapshot or an export.</source>
         <translation>请在上方输入修订版本或时间（如“昨天”“2 小时”），或选择快照或导出文件。</translation>
     </message>
@@ -34854,10 +35082,6 @@ Not available: %2</source>
         <translation>变更内容</translation>
     </message>
     <message>
-        <source>Nothing is written until you apply it in Changes.</source>
-        <translation>在“变更”中应用之前不会写入任何内容。</translation>
-    </message>
-    <message>
         <source>Changed</source>
         <translation>已修改</translation>
     </message>
@@ -34868,24 +35092,6 @@ Not available: %2</source>
     <message>
         <source>Created</source>
         <translation>已创建</translation>
-    </message>
-    <message>
-        <source>Stage Restore</source>
-        <translation>暂存恢复操作</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stage Restore of %Ln Key(s)</source>
-        <translation>
-            <numerusform>暂存 %Ln 个键的恢复</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Staged %1.</source>
-        <translation>已暂存 %1。</translation>
-    </message>
-    <message>
-        <source>The first is selected.</source>
-        <translation>已选中第一个。</translation>
     </message>
     <message>
         <source>Keys marked “?” may have existed before, so check them one by one.</source>
@@ -34902,6 +35108,32 @@ Not available: %2</source>
     <message>
         <source>%1:</source>
         <translation>%1：</translation>
+    </message>
+    <message>
+        <source>Makes the checked keys as they were at From. Later changes are overwritten.</source>
+        <translation>将勾选的键恢复到起点时的状态。之后的变更会被覆盖。</translation>
+    </message>
+    <message>
+        <source>From when?</source>
+        <translation>从何时起？</translation>
+    </message>
+    <message>
+        <source>A file can only be compared with the present. Clear the field To.</source>
+        <translation>文件只能与当前状态比较。请清空“到”。</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %Ln Key(s)…</source>
+        <translation>
+            <numerusform>恢复 %Ln 个键…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restore %1 as of %2</source>
+        <translation>将 %1恢复到 %2</translation>
     </message>
 </context>
 <context>
@@ -35683,13 +35915,6 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::TimeSlider</name>
-    <message>
-        <source>compacted before revision %1</source>
-        <translation>修订版本 %1 之前已压缩</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::TimeToLiveField</name>
     <message>
         <source>TTL</source>
@@ -35935,6 +36160,10 @@ Not available: %2</source>
     <message>
         <source>Past keys · read-only</source>
         <translation>过去的键 · 只读</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
     </message>
 </context>
 <context>

@@ -17,6 +17,14 @@ constexpr int pauseMilliseconds = 50;
 
 } // namespace
 
+PastValue pastValueOf(const Entry *found, qint64 revision, qint64 oldest)
+{
+    // A compaction keeps the last version before it, so that one can still be read afterwards.
+    if (found && found->modRevision <= revision)
+        return {PastValue::State::Known, found->value, found->lease};
+    return {revision < oldest ? PastValue::State::Unknown : PastValue::State::Known};
+}
+
 PastValues::PastValues(KeyStore &store, QObject *parent)
     : QObject(parent)
     , m_store(store)
@@ -63,13 +71,8 @@ void PastValues::readNext()
     m_call = withoutValue(m_store.commit(transaction), [this](const TransactionResult &result) {
         for (size_t i = 0; i < m_reading.size(); ++i) {
             const std::vector<Entry> &found = result.steps[i].entries;
-            const qint64 revision = m_reading[i].second;
-            // A compaction keeps the last version before it, so that one can still be read afterwards.
-            if (!found.empty() && found.front().modRevision <= revision)
-                store(m_reading[i], {PastValue::State::Known, found.front().value, found.front().lease});
-            else
-                store(m_reading[i],
-                      {revision < m_oldest ? PastValue::State::Unknown : PastValue::State::Known});
+            store(m_reading[i],
+                  pastValueOf(found.empty() ? nullptr : found.data(), m_reading[i].second, m_oldest));
         }
     });
     m_call.then(this, [this](const Result<void> &read) {

@@ -26,6 +26,10 @@ struct PastValue
     [[nodiscard]] bool isKnown() const { return state == State::Known; }
 };
 
+/// Returns a key's state at `revision`, from a read at that revision or at `oldest`, whichever is later.
+/// `found` is null if that read found no key.
+[[nodiscard]] PastValue pastValueOf(const Entry *found, qint64 revision, qint64 oldest);
+
 /// Reads keys at past revisions for the rows that a list shows, and caches them. So a list of changes needs
 /// no memory for its values. It sends one request at a time, and at most twenty a second.
 class PastValues final : public QObject

@@ -35,11 +35,12 @@ void useCachedNames(IndexImage image, const KeyRanges &ranges, CompactedState &s
 } // namespace
 
 RevisionComparison::RevisionComparison(KeySpace &present, const QByteArray &folder, const Visit &since,
-                                       QString namesFile)
+                                       QString namesFile, qint64 until)
     : m_present(present)
     , m_ranges(present.feed().ranges().within(KeyRange::prefix(folder)))
     , m_since(since)
     , m_namesFile(std::move(namesFile))
+    , m_until(until)
 {
     readSpan();
 }
@@ -53,13 +54,16 @@ void RevisionComparison::readSpan()
     m_spanning = readHistorySpan(m_present.store(), m_ranges.hull(), m_since.revision);
     m_spanning.then(this, [this](const Result<HistorySpan> &span) {
         if (!span)
-            emit finished(span.error());
-        else if (m_since.revision > span->newest)
+            return emit finished(span.error());
+        const qint64 until = m_until > 0 ? m_until : span->newest;
+        if (std::max(m_since.revision, until) > span->newest)
             emit finished(Error{.kind = ErrorKind::NotFound});
+        else if (until < span->oldest)
+            emit finished(Error{.kind = ErrorKind::Compacted});
         else if (m_since.revision < span->oldest)
-            readCachedKeyNames(*span);
+            readCachedKeyNames({span->oldest, until});
         else
-            compare({m_since.revision, span->newest}, {});
+            compare({m_since.revision, until}, {});
     });
 }
 
@@ -82,8 +86,12 @@ void RevisionComparison::compare(HistorySpan span, CompactedState earlier)
     auto store = std::make_unique<PastStore>(m_present.store(), Position{span.oldest});
     connect(store.get(), &PastStore::compacted, this, [this] { m_wasOvertaken = true; });
     m_past = std::make_unique<KeySpace>(std::move(store), m_present.index().separator());
-    m_comparison = std::make_unique<PastComparison>(m_present, *m_past, m_ranges, Position{span.oldest},
-                                                    Position{span.newest}, std::move(earlier));
+    if (m_until > 0) // the session's index lacks the keys that were deleted since then
+        m_later = std::make_unique<KeySpace>(
+            std::make_unique<PastStore>(m_present.store(), Position{m_until}), m_present.index().separator());
+    m_comparison =
+        std::make_unique<PastComparison>(m_later ? *m_later : m_present, *m_past, m_ranges,
+                                         Position{span.oldest}, Position{span.newest}, std::move(earlier));
     connect(m_comparison.get(), &PastComparison::finished, this, [this](const Result<PastChanges> &changes) {
         if (!changes && (m_wasOvertaken || changes.error().kind == ErrorKind::Compacted))
             QMetaObject::invokeMethod(this, &RevisionComparison::readSpan, Qt::QueuedConnection);

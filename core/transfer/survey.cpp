@@ -362,7 +362,8 @@ void Survey::turnRound()
     if (m_extent == Extent::Source)
         return end(std::nullopt);
     m_pass = Pass::Destination;
-    SourceChoice back{.ranges = KeyRange::prefix(m_mapping.to), .query = m_choice.query};
+    SourceChoice back{
+        .ranges = KeyRange::prefix(m_mapping.to), .at = m_ofDestination.at, .query = m_choice.query};
     if (!m_selectedThere.isEmpty())
         back.ranges = m_selectedThere;
     if (m_from && lacksFormatRules(m_to))
@@ -370,7 +371,6 @@ void Survey::turnRound()
     if (comparesFolder()) {
         for (const SkippedFile &file : std::as_const(m_facts.import.skipped))
             m_skippedNames.insert(file.key);
-        back.at = m_ofDestination.at;
         back.hidden = m_ofDestination.hidden;
         m_pairing.reset();
         m_destination = KeySource::open(back, m_to);

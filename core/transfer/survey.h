@@ -55,9 +55,9 @@ public:
     };
 
     /// Starts at once. `from` is null for a file. Both key spaces may be closed at any time.
-    /// `expectedKeys` is for total(). Beside a folder, `ofDestination` may have a position, hidden paths and
-    /// a selection. If it has a query, that chooses the keys: those of the source whose counterparts match.
-    /// This is only for Extent::Source and a key space.
+    /// `expectedKeys` is for total(). `ofDestination` may have a position, and beside a folder hidden paths
+    /// and a selection. If it has a query, that chooses the keys: those of the source whose counterparts
+    /// match. This is only for Extent::Source and a key space.
     Survey(const SourceChoice &choice, KeySpace *from, KeySpace &to, const Mapping &mapping, Extent extent,
            qint64 expectedKeys = 0, const SourceChoice &ofDestination = {});
     ~Survey() override;

@@ -100,7 +100,7 @@ etcdscope_bench(bench_timeline Qt6::Network Qt6::Widgets etcdscope_qttest etcdsc
 etcdscope_bench(bench_keeping Qt6::Network Qt6::Widgets etcdscope_maintenance etcdscope_ui_access)
 etcdscope_bench(bench_estimate Qt6::Network Qt6::Widgets etcdscope_usage etcdscope_ui_workspace)
 etcdscope_bench(bench_changes Qt6::Network Qt6::Widgets etcdscope_ui_changes)
-etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_keyhistory etcdscope_ui_watch)
+etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_keys etcdscope_ui_watch)
 etcdscope_bench(bench_query Qt6::Network Qt6::Widgets etcdscope_ui_keys etcdscope_datadir)
 etcdscope_bench(bench_search Qt6::Network Qt6::Widgets etcdscope_ui_keylist etcdscope_v3)
 target_sources(bench_search PRIVATE "${CMAKE_SOURCE_DIR}/tests/ui/keys/memorykeystore.cpp"

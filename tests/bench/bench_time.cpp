@@ -1,24 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/chained.h"
 #include "core/base/foreachcall.h"
-#include "core/edit/openkey.h"
 #include "core/history/keyhistory.h"
 #include "core/history/pastcomparison.h"
 #include "core/history/paststore.h"
 #include "tests/bench/benchkeys.h"
 #include "tests/bench/workspacebench.h"
-#include "ui/keyhistory/folderhistorypage.h"
-#include "ui/keyhistory/keyhistorypage.h"
+#include "ui/keyhistory/historylist.h"
+#include "ui/keys/keysworkspace.h"
 #include "ui/watch/eventmodel.h"
 #include "ui/watch/watchworkspace.h"
-#include "ui/workspace/writetarget.h"
 
+#include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QByteArrayList>
 #include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QJsonObject>
+#include <QLabel>
 #include <QLineEdit>
 #include <QStringList>
 #include <QTimer>
@@ -50,15 +50,24 @@ Position write(WorkspaceBench &bench, size_t count, const std::function<QByteArr
     return last;
 }
 
+/// The Keys page, which belongs to `bench`.
+Workspace &showKeysPage(WorkspaceBench &bench)
+{
+    Workspace *const page = keysWorkspace().make(bench.tab, &bench.tabWidget);
+    bench.location.setPage("keys", page);
+    bench.tabWidget.resize(1'220, 720);
+    page->resize(bench.tabWidget.size());
+    bench.tabWidget.show();
+    return *page;
+}
+
 /// The Summary in its page: 1,000 changes, then the same from too far back for a watch, then with
 /// deletions.
 void measureSince(WorkspaceBench &bench, QJsonObject &figures)
 {
     KeySpace &keys = bench.link().keys();
-    FolderHistoryPage page(bench.link(), {.keys = keys, .openTabs = bench.openTabs}, nullptr);
-    page.present({.view = ToFolderHistory::View::Summary});
-    page.resize(1'220, 720);
-    page.show();
+    Workspace &page = showKeysPage(bench);
+    page.showItem(ToFolderHistory{.view = ToFolderHistory::View::Summary});
     auto *const field = page.findChild<QLineEdit *>(u"sinceRevision"_s);
     const QWidget *const table = page.findChild<QWidget *>(u"restoreRows"_s);
     field->setText(QString::number(keys.feed().position().value));
@@ -163,6 +172,38 @@ double longestWrite(WorkspaceBench &other)
     return longest;
 }
 
+/// Selects 10,000 changes of as many JSON values, of which a tenth have changed again, and waits for the
+/// review.
+void measureRevert(WorkspaceBench &bench, Workspace &page, QJsonObject &figures)
+{
+    KeySpace &keys = bench.link().keys();
+    const auto writeAll = [&keys](size_t hundreds, const QByteArray &value) {
+        finish(forEachCall(hundreds, 4, qApp, [&](size_t i) {
+            QByteArrayList names;
+            while (names.size() < 100)
+                names += benchKey("/deploy/", qint64(i) * 100 + names.size());
+            return put(keys.store(), names, value);
+        }));
+    };
+    page.showItem(ToFolderHistory{.folder = "/deploy/"});
+    writeAll(100, R"({"image":"shop:1.4","replicas":2,"log":"info"})");
+    writeAll(100, R"({"image":"shop:1.5","replicas":2,"log":"info"})");
+    writeAll(10, R"({"image":"shop:1.5","replicas":4,"log":"info"})");
+    HistoryList &list = *page.findChild<HistoryList *>();
+    constexpr int rowsOfTransaction = 101;
+    bench.waitFor([&list] { return list.model().rowCount() == 210 * rowsOfTransaction; });
+    bench.live(300);
+    bench.begin();
+    list.selectRows(10 * rowsOfTransaction, 110 * rowsOfTransaction - 1);
+    QCoreApplication::processEvents();
+    page.findChild<QAbstractButton *>(u"historyRevert"_s)->click();
+    const QWidget *const confirm = page.findChild<QWidget *>(u"restoreConfirm"_s);
+    figures[u"revert_ms"] = bench.waitFor([confirm] { return confirm->isEnabled(); });
+    bench.live(500);
+    figures[u"revert_gap_ms"] = bench.longestGap();
+    page.findChild<QAbstractButton *>(u"restoreCancel"_s)->click();
+}
+
 /// History in its pages. It needs an empty cluster.
 QJsonObject measureHistory(WorkspaceBench &bench, const QString &endpoint)
 {
@@ -170,31 +211,21 @@ QJsonObject measureHistory(WorkspaceBench &bench, const QString &endpoint)
     QJsonObject figures;
     write(bench, 2'000,
           [](size_t i) { return i % 2 == 0 ? QByteArray("/f/key") : benchKey("/f/", qint64(i)); });
-    OpenKey key(keys);
-    key.open("/f/key");
-    WriteTarget target(bench.session);
-    KeyHistoryPage keyPage(bench.openTabs, key, target, nullptr, nullptr, nullptr);
-    FolderHistoryPage page(bench.link(), {.keys = keys, .openTabs = bench.openTabs}, nullptr);
-    for (QWidget *const one : QList<QWidget *>{&keyPage, &page}) {
-        one->resize(640, 720);
-        one->show();
-    }
+    Workspace &page = showKeysPage(bench);
     bench.live(300);
     bench.begin();
-    keyPage.present();
-    figures[u"key_rows_ms"] = timeOfFirstRows(bench, keyPage);
-    keyPage.hide();
+    page.showItem(ToKey{.key = "/f/key", .show = ToKey::Show::History});
+    figures[u"key_rows_ms"] = timeOfFirstRows(bench, page);
+    page.showItem(ToKey{.key = "/f/key"});
     {
         WorkspaceBench fresh({endpoint}); // it has seen no change
-        FolderHistoryPage freshPage(fresh.link(), {.keys = fresh.link().keys(), .openTabs = fresh.openTabs},
-                                    nullptr);
-        freshPage.resize(640, 720);
-        freshPage.show();
+        Workspace &freshPage = showKeysPage(fresh);
         fresh.live(300);
         fresh.begin();
-        freshPage.present({.folder = "/f/"});
+        freshPage.showItem(ToFolderHistory{.folder = "/f/"});
         figures[u"folder_rows_ms"] = timeOfFirstRows(fresh, freshPage);
     }
+    measureRevert(bench, page, figures);
 
     const auto writeLarge = [&keys, large = QByteArray(10'000, 'x')](size_t count) {
         finish(forEachCall(count, 32, qApp, [&](size_t i) {
@@ -206,16 +237,21 @@ QJsonObject measureHistory(WorkspaceBench &bench, const QString &endpoint)
     figures[u"quiet_write_ms"] = longestWrite(bench);
     writeLarge(3'000);
     bench.live(1'000);
-    page.present({.folder = "/large/"});
+    page.showItem(ToFolderHistory{.folder = "/large/"});
     figures[u"held_write_ms"] = longestWrite(bench);
 
-    page.present({.folder = "/events/"});
+    page.showItem(ToFolderHistory{.folder = "/events/"});
     bench.begin();
     writeSteadily(bench, 100, 1'080);
     writeSteadily(bench, 10, 500); // the oldest rows are dropped meanwhile
-    page.findChild<QLineEdit *>(u"sinceFilter"_s)->setText(u"events"_s);
-    bench.live(500);
     figures[u"rows_gap_ms"] = bench.longestGap();
+    bench.live(500);
+    bench.begin();
+    page.findChild<QLineEdit *>(u"sinceFilter"_s)->setText(u"1"_s); // it matches most changes
+    const QWidget *const progress = page.findChild<QWidget *>(u"historySearch"_s);
+    bench.waitFor([progress] { return progress->isVisible(); });
+    figures[u"search_ms"] = bench.waitFor([progress] { return !progress->isVisible(); });
+    figures[u"search_gap_ms"] = bench.longestGap();
     figures[u"rows"] = page.findChild<QAbstractItemView *>(u"historyTable"_s)->model()->rowCount();
     return figures;
 }

@@ -253,8 +253,9 @@ def restore_what_somebody_overwrote(me):
     me.presses("Escape", "ctrl+h")
     me.sees("Versions: 2 in the cluster")
     me.presses("Down")
-    me.clicks("Restore…")
-    me.confirms_save()
+    me.clicks("Restore This Version…")
+    me.sees("What will be written")
+    me.clicks("Restore", "button")
     me.expects("port", "8080")
 
 

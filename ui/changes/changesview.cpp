@@ -256,20 +256,8 @@ void ChangesView::refresh()
         return updateActions();
     if (m_keys.stage().changes().isEmpty() && m_sides->isAncestorOf(window()->focusWidget()) &&
         !m_journal->isAncestorOf(window()->focusWidget()))
-        m_stage->setFocus(Qt::OtherFocusReason); // what has the focus is about to go
-    qsizetype bytes = 0;
-    for (const SharedChange &change : m_keys.stage().changes()) {
-        const Write &write = change->write;
-        const qsizetype before = write.expected ? write.expected->value.size() : 0;
-        bytes += Journal::bytesFor(write.key.size(), before,
-                                   write.wanted == Write::Wanted::Unchanged ? before : write.value.size());
-    }
-    m_undoNote->setWriteSize(bytes); // first, since it may resize the list
-    const StagedChanges changes = m_keys.stage().changes();
-    m_undoNote->checkValues(2 * quint32(changes.size()), [changes](quint32 i) {
-        const Write &write = changes[i / 2]->write;
-        return Entry{write.key, i % 2 == 0 && write.expected ? write.expected->value : write.value};
-    });
+        m_stage->setFocus(Qt::OtherFocusReason);      // what has the focus is about to go
+    m_undoNote->setChanges(m_keys.stage().changes()); // first, since it may resize the list
     if (m_stage->list().isEmpty() && !m_keys.stage().changes().isEmpty()) // also a stage restored from disk
         m_journal->list().selectionModel()->clear();
     m_stage->refresh();

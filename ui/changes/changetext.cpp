@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/changes/changetext.h"
 
-#include "core/tables/slots.h"
 #include "core/values/difference.h"
+#include "ui/review/stagedreview.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
@@ -36,16 +36,6 @@ bool isRedo(const JournalRun &run, const Journal &journal)
 {
     const auto [first, isUndone] = originOf(run, journal);
     return first != &run && !isUndone && first->tag.kind != RunTag::Kind::Undo;
-}
-
-/// "slot 2 · 300" for a key of a typed table; otherwise empty. The type is guessed from this one key.
-QString readableKeyOf(const QByteArray &key)
-{
-    const QByteArray slot = slotOf(key);
-    if (slot.isEmpty() || key.size() > 200)
-        return {};
-    const QByteArray name = key.sliced(slot.size());
-    return ChangeText::tr("slot %1 · %2").arg(slotNumber(slot)).arg(KeyType::propose({name}).text(name));
 }
 
 } // namespace
@@ -190,35 +180,6 @@ QString ChangeText::effect(const ReviewItem &item, const ChangeLine &line)
     return tr("%1 → %2").arg(formatSize(item.before->size()), formatSize(item.after->size()));
 }
 
-QString ChangeText::expiry(qint64 leaseBefore, qint64 leaseAfter, const TimeToLive &time, bool isNew)
-{
-    if (time.kind == TimeToLive::Kind::Seconds)
-        return tr("TTL %1").arg(timeLeftText(time.seconds * 1'000));
-    if (!KeyLease(leaseAfter).isKnown())
-        return tr("lease unknown");
-    if (leaseAfter != leaseBefore && leaseAfter != 0)
-        return tr("lease %1").arg(leaseText(leaseAfter));
-    return leaseAfter != leaseBefore || (time.kind == TimeToLive::Kind::None && !isNew) ? tr("TTL removed")
-                                                                                        : QString();
-}
-
-ReviewItem ChangeText::item(const StagedChange &change, const StagedChanges &all)
-{
-    const std::optional<Entry> &before = change.write.expected;
-    const SharedChange newName = changeOf(all, change.write.partner);
-    const Write &write = newName ? newName->write : change.write;
-    ReviewItem item{
-        .key = change.write.key,
-        .newName = change.write.partner,
-        .before = before ? std::optional(before->value) : std::nullopt,
-        .after = write.valueAfter(),
-        .note = expiry(before ? before->lease.stored() : 0, write.leaseAfter(), write.timeToLive, !before),
-        .readableKey = readableKeyOf(change.write.key)};
-    if (newName && item.note.isEmpty() && item.before == item.after)
-        item.note = write.leaseAfter() != 0 ? tr("value and lease unchanged") : tr("value unchanged");
-    return item;
-}
-
 ReviewItem ChangeText::item(const JournalRun &run, qsizetype entry)
 {
     const JournalEntry &from = run.at(entry);
@@ -233,9 +194,9 @@ ReviewItem ChangeText::item(const JournalRun &run, qsizetype entry)
             .newName = isRenamed ? to.key : QByteArray(),
             .before = from.before ? std::optional(from.before->value) : std::nullopt,
             .after = to.after,
-            .note =
-                expiry(from.before ? from.before->lease.stored() : 0, to.lease, to.timeToLive, !from.before),
-            .readableKey = readableKeyOf(from.key)};
+            .note = StagedReview::expiry(from.before ? from.before->lease.stored() : 0, to.lease,
+                                         to.timeToLive, !from.before),
+            .readableKey = StagedReview::readableKeyOf(from.key)};
 }
 
 QString ChangeText::conflict(const StagedChange &change, const StoreFeatures &features)

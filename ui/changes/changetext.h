@@ -39,13 +39,10 @@ public:
     /// For StageCheck::foundDeleted().
     [[nodiscard]] static QString alreadyDeleted(qint64 keys);
 
-    /// These have keys, values and note, but no acts. `all` has the other half of a renaming.
-    [[nodiscard]] static ReviewItem item(const StagedChange &change, const StagedChanges &all);
+    /// The item has keys, values and note, but no acts.
     [[nodiscard]] static ReviewItem item(const JournalRun &run, qsizetype entry);
 
 private:
-    [[nodiscard]] static QString expiry(qint64 leaseBefore, qint64 leaseAfter, const TimeToLive &time,
-                                        bool isNew);
     [[nodiscard]] static QString outcome(const StageApply::Report &report, const Stage &stage,
                                          const StoreFeatures &features);
     [[nodiscard]] static QString obstacle(const Stage &stage);

@@ -5,6 +5,7 @@
 #include "core/session/link.h"
 #include "core/values/valuetext.h"
 #include "ui/changes/changetext.h"
+#include "ui/review/stagedreview.h"
 #include "ui/text/keytext.h"
 #include "ui/text/pendingtext.h"
 #include "ui/text/storetext.h"
@@ -167,7 +168,7 @@ ListCell StagePanel::cell(const QByteArray &key, int column) const
     const SharedChange change = changeOf(m_all, key);
     if (!change)
         return {};
-    const ReviewItem item = ChangeText::item(*change, m_all);
+    const ReviewItem item = StagedReview::item(*change, m_all);
     if (column == 0)
         return item.title();
     const Stage &stage = m_keys.stage();
@@ -189,7 +190,7 @@ ListCell StagePanel::cell(const QByteArray &key, int column) const
 
 ReviewItem StagePanel::item(const SharedChange &change)
 {
-    ReviewItem item = ChangeText::item(*change, m_all);
+    ReviewItem item = StagedReview::item(*change, m_all);
     item.encoding = m_keys.preferences().rules().ruleOf(item.key).encoding;
     item.headAct = {tr("Unstage"), "reviewUnstage", [this, key = item.key] { drop(key); }};
     const SharedChange newName = changeOf(m_all, change->write.partner);

@@ -9,6 +9,7 @@
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
@@ -184,7 +185,7 @@ void LeasePanel::setTimeToLive(const std::vector<Entry> &entries, TimeToLive tim
                     .arg(keysText(total)));
         else
             message().showMessage(severityOf(outcome->error, Severity::Warning),
-                                  LeaseText::shortfall(*outcome, total));
+                                  PendingText::shortfall(*outcome, total));
         check();
         emit written();
     });

@@ -5,7 +5,6 @@
 #include "core/edit/keyspace.h"
 #include "core/store/lockrecipe.h"
 #include "core/store/readsteps.h"
-#include "ui/leases/leasetext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/keytext.h"
 #include "ui/text/pendingtext.h"
@@ -98,7 +97,7 @@ void TimeToLiveSheet::writeKeys()
     letFinish(writer.outcomeOf(writer.startAll(plannedWrites(), consent())), this,
               [this, done, total](const Result<WriteOutcome> &outcome) {
                   const bool isDone = outcome->kind == WriteOutcome::Kind::Done;
-                  emit reported(isDone ? done : LeaseText::shortfall(*outcome, total), isDone);
+                  emit reported(isDone ? done : PendingText::shortfall(*outcome, total), isDone);
               });
     emit finished();
 }

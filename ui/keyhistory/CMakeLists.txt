@@ -9,16 +9,24 @@ etcdscope_room(
   changecelldelegate.h
   changemarks.cpp
   changemarks.h
+  changesource.cpp
+  changesource.h
   eachchangeview.cpp
   eachchangeview.h
-  folderhistorypage.cpp
-  folderhistorypage.h
+  folderchangesource.cpp
+  folderchangesource.h
+  historyfooter.cpp
+  historyfooter.h
   historylist.cpp
   historylist.h
   historymodel.cpp
   historymodel.h
-  keyhistorypage.cpp
-  keyhistorypage.h
+  historypage.cpp
+  historypage.h
+  historysearchbar.cpp
+  historysearchbar.h
+  keychangesource.cpp
+  keychangesource.h
   loghistory.cpp
   loghistory.h
   pasttree.cpp
@@ -27,16 +35,17 @@ etcdscope_room(
   pastvaluepanel.h
   restoremodel.cpp
   restoremodel.h
+  restoresheet.cpp
+  restoresheet.h
   revisionslider.cpp
   revisionslider.h
   summaryview.cpp
   summaryview.h
-  timeslider.cpp
-  timeslider.h
   timetravelpage.cpp
   timetravelpage.h
   USES
   base
+  ui_query
   apps
   store
   keys

@@ -4,57 +4,48 @@
 #include "core/edit/keyspace.h"
 #include "core/timeline/visitlog.h"
 #include "ui/text/revisiontext.h"
-#include "ui/widgets/formlayout.h"
-#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/taborder.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/savepath.h"
 #include "ui/workspace/typedrevision.h"
 #include "ui/workspace/typedtext.h"
 
-#include <QBoxLayout>
-#include <QComboBox>
+#include <QAbstractItemView>
 #include <QFileInfo>
-#include <QLabel>
 #include <QLineEdit>
-#include <QPushButton>
 
 #include <algorithm>
 #include <utility>
 
 namespace etcdscope {
 
-BaselineChooser::BaselineChooser(KeySpace &keys, const VisitLog *visits, OpenTabs &openTabs, QWidget *parent)
-    : QWidget(parent)
+BaselineChooser::BaselineChooser(End end, KeySpace &keys, const VisitLog *visits, OpenTabs &openTabs,
+                                 QWidget *parent)
+    : QComboBox(parent)
+    , m_end(end)
     , m_keys(keys)
     , m_log(visits)
     , m_openTabs(openTabs)
-    , m_visit(new QComboBox(this))
-    , m_revision(new QLineEdit(this))
 {
-    m_visit->setObjectName(QStringLiteral("sinceVisit"));
-    m_visit->setAccessibleName(tr("Visit"));
-    m_visit->setPlaceholderText(tr("A visit"));
-    m_visit->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_visit->setMinimumWidth(12 * fontMetrics().horizontalAdvance(u'0'));
-    m_revision->setObjectName(QStringLiteral("sinceRevision"));
-    m_revision->setAccessibleName(tr("Revision or time"));
-    m_revision->setPlaceholderText(tr("Revision or time"));
-    m_revision->setToolTip(plainToolTip(revisionFieldHint()));
-    m_revision->setFixedWidth(19 * fontMetrics().horizontalAdvance(u'0'));
-    auto *const file = new QPushButton(tr("File…"), this);
-    file->setObjectName(QStringLiteral("sinceFile"));
-    file->setToolTip(tr("Compare with a snapshot or an export"));
-    QLabel *const label = plainLabel(tr("Since"), this);
-    addColon(*label);
-    QBoxLayout *const row = newRow(this, 8);
-    for (QWidget *const part : QList<QWidget *>{label, m_visit, m_revision, file})
-        row->addWidget(part);
+    const bool isFrom = end == End::From;
+    setObjectName(isFrom ? QStringLiteral("since") : QStringLiteral("until"));
+    setAccessibleName(isFrom ? tr("From") : tr("To"));
+    setEditable(true);
+    setInsertPolicy(QComboBox::NoInsert);
+    setCompleter(nullptr);
+    setToolTip(plainToolTip(revisionFieldHint()));
+    setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    setMinimumContentsLength(isFrom ? 15 : 9);
+    lineEdit()->setObjectName(objectName() + QLatin1String("Revision"));
+    lineEdit()->setAccessibleName(accessibleName());
+    lineEdit()->setPlaceholderText(isFrom ? tr("Revision or time") : tr("Now"));
 
-    connect(m_visit, &QComboBox::activated, this, [this](int i) { choose({.visit = m_visits[size_t(i)]}); });
-    connect(m_revision, &QLineEdit::returnPressed, this, &BaselineChooser::chooseTypedRevision);
-    connect(file, &QPushButton::clicked, this, &BaselineChooser::openFileDialog);
+    connect(this, &QComboBox::activated, this, &BaselineChooser::chooseItem);
+    connect(lineEdit(), &QLineEdit::returnPressed, this, &BaselineChooser::chooseTypedRevision);
+    connect(lineEdit(), &QLineEdit::editingFinished, this, [this] {
+        if (lineEdit()->isModified()) // a text that is not in effect would mislead
+            chooseTypedRevision();
+    });
     connect(&keys.feed(), &LiveFeed::historyReplaced, this, [this] {
         if (m_baseline.visit.isComparable())
             m_baseline.visit.history = Visit::History::Restored;
@@ -69,19 +60,22 @@ void BaselineChooser::updateVisits()
 {
     const std::vector<Visit> visits =
         m_log && m_log->areEarlierVisitsChecked() ? m_log->earlier() : std::vector<Visit>();
-    if (!std::ranges::equal(visits, m_visits, {}, &Visit::time, &Visit::time)) {
-        m_visit->clear();
+    if (count() == 0 || !std::ranges::equal(visits, m_visits, {}, &Visit::time, &Visit::time)) {
+        const QString text = currentText();
+        clear();
+        addItem(m_end == End::From ? tr("The beginning") : tr("Now"));
         for (const Visit &visit : visits) {
             const QString time = momentText(visit.time, TimeDetail::Minutes);
-            m_visit->addItem((m_visit->count() == 0 ? tr("Last visit, %1") : tr("Visit, %1")).arg(time));
-            m_visit->setItemData(m_visit->count() - 1, revisionText(visit.revision), Qt::ToolTipRole);
+            addItem((count() == 1 ? tr("Last visit, %1") : tr("Visit, %1")).arg(time));
+            setItemData(count() - 1, revisionText(visit.revision), Qt::ToolTipRole);
         }
+        if (m_end == End::From)
+            addItem(tr("Snapshot or Export…"));
+        view()->setMinimumWidth(view()->sizeHintForColumn(0) + 24);
+        setEditText(text);
     }
     m_visits = visits;
-    m_visit->setVisible(!visits.empty());
-    setFirstFocus(*this, visits.empty() ? static_cast<QWidget *>(m_revision) : m_visit);
     const auto same = std::ranges::find(visits, m_baseline.visit.time, &Visit::time);
-    m_visit->setCurrentIndex(same == visits.end() ? -1 : int(same - visits.begin()));
     if (!isLoadingVisits() && std::exchange(m_awaitsLastVisit, false) && m_baseline.isEmpty())
         choose(visits.empty() ? Baseline() : Baseline{.visit = visits.front()});
     else if (same != visits.end() && !same->isComparable() && same->history != m_baseline.visit.history)
@@ -96,29 +90,37 @@ void BaselineChooser::setDefaultsToLastVisit(bool isOn)
 
 void BaselineChooser::chooseRevision(qint64 revision)
 {
-    m_revision->setText(revision > 0 ? QString::number(revision) : QString());
     choose(revision > 0 ? Baseline{.visit = {.revision = revision, .history = Visit::History::Same}}
                         : Baseline());
 }
 
 void BaselineChooser::chooseTypedRevision()
 {
-    if (m_revision->text().trimmed().isEmpty())
+    const QString text = currentText().trimmed();
+    lineEdit()->setModified(false);
+    if (text.isEmpty() || text.compare(itemText(0), Qt::CaseInsensitive) == 0)
         return chooseRevision(0);
+    if ((m_baseline.visit.time != 0 || !m_baseline.file.isEmpty()) && text == fieldText())
+        return emit changed();
     const QDateTime now = QDateTime::currentDateTime();
-    const TypedRevision typed = readRevision(m_revision->text(), m_keys, now);
-    if (typed.nearest > 0)
-        return choose({.visit = {.revision = typed.nearest, .history = Visit::History::Same},
-                       .caveat = nearestRevisionText(typed.nearest)});
-    const qint64 time = typed.isTime ? readPastTime(m_revision->text(), now).value_or(0) : 0;
+    const TypedRevision typed = readRevision(text, m_keys, now);
+    const auto chooseTyped = [&](qint64 revision, const QString &caveat) {
+        choose({.visit = {.revision = revision, .history = Visit::History::Same},
+                .caveat = caveat,
+                .typed = text});
+    };
+    // An earlier From only lists more. An earlier To would hide changes, so it is not guessed.
+    if (typed.nearest > 0 && m_end == End::From)
+        return chooseTyped(typed.nearest, nearestRevisionText(typed.nearest));
+    const qint64 time = typed.isTime && m_end == End::From ? readPastTime(text, now).value_or(0) : 0;
     if (const auto range = m_keys.feed().clock().revisionAt(time); range && range->lowest < range->highest)
-        return choose({.visit = {.revision = range->lowest, .history = Visit::History::Same},
-                       .caveat = tr("At %1 the cluster was between %2 and %3. The list starts at the earlier "
-                                    "one, so it may include older changes.")
-                                     .arg(momentText(time), revisionText(range->lowest),
-                                          revisionText(range->highest))});
+        return chooseTyped(
+            range->lowest,
+            tr("At %1 the cluster was between %2 and %3. The list starts at the earlier "
+               "one, so it may include older changes.")
+                .arg(momentText(time), revisionText(range->lowest), revisionText(range->highest)));
     if (typed.revision > 0)
-        choose({.visit = {.revision = typed.revision, .history = Visit::History::Same}});
+        chooseTyped(typed.revision, {});
     if (typed.isTime)
         emit messageRequested(typed.note, typed.isRefusedTime());
     else if (typed.revision == 0)
@@ -129,7 +131,7 @@ QString BaselineChooser::nearestRevisionText(qint64 revision) const
 {
     const RevisionClock &clock = m_keys.feed().clock();
     const qint64 firstKnown = clock.marks().front().seenBy;
-    if (readPastTime(m_revision->text(), QDateTime::currentDateTime()) < firstKnown)
+    if (readPastTime(currentText(), QDateTime::currentDateTime()) < firstKnown)
         return tr("etcd stores no timestamps, and Etcdscope has recorded them only since %1. Earlier changes "
                   "are not listed. To see them, enter a lower revision.")
             .arg(momentText(firstKnown));
@@ -144,15 +146,32 @@ void BaselineChooser::openFileDialog()
                     [this](const QString &path) { choose({.file = path}); });
 }
 
-/// Sets the baseline, and clears the other controls, so that only one of them shows a choice.
+void BaselineChooser::chooseItem(int item)
+{
+    if (item <= int(m_visits.size()))
+        return choose(item == 0 ? Baseline() : Baseline{.visit = m_visits[size_t(item) - 1]});
+    setEditText(fieldText()); // the dialog may be cancelled
+    openFileDialog();
+}
+
 void BaselineChooser::choose(const Baseline &baseline)
 {
     m_baseline = baseline;
     const auto same = std::ranges::find(m_visits, baseline.visit.time, &Visit::time);
-    m_visit->setCurrentIndex(same == m_visits.end() ? -1 : int(same - m_visits.begin()));
-    if (!baseline.file.isEmpty() || (baseline.visit.time != 0 && !m_revision->hasFocus()))
-        m_revision->clear();
+    setCurrentIndex(same == m_visits.end() ? 0 : int(same - m_visits.begin()) + 1);
+    setEditText(fieldText());
+    lineEdit()->setCursorPosition(hasFocus() && !baseline.typed.isEmpty() ? int(baseline.typed.size()) : 0);
     emit changed();
+}
+
+QString BaselineChooser::fieldText() const
+{
+    if (!m_baseline.typed.isEmpty() || m_baseline.isEmpty())
+        return m_baseline.typed;
+    if (!m_baseline.file.isEmpty())
+        return baselineText();
+    return m_baseline.visit.time != 0 ? momentText(m_baseline.visit.time, TimeDetail::Minutes)
+                                      : QString::number(m_baseline.visit.revision);
 }
 
 QString BaselineChooser::baselineText() const

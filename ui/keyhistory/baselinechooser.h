@@ -3,14 +3,10 @@
 
 #include "core/history/visit.h"
 
+#include <QComboBox>
 #include <QString>
-#include <QWidget>
 
-#include <optional>
 #include <vector>
-
-class QComboBox;
-class QLineEdit;
 
 namespace etcdscope {
 
@@ -18,24 +14,28 @@ class KeySpace;
 class OpenTabs;
 class VisitLog;
 
-/// The earlier state to compare with: an earlier session (a Visit), a typed revision, or a file.
+/// One end of the span that a History shows: an earlier session (a Visit), a typed revision, or a file.
 struct Baseline
 {
     Visit visit = {}; ///< for a typed revision, visit.time is 0; unused with a file
     QString file = {};
     QString caveat = {}; ///< says why `visit` is not exactly at the time that was typed
+    QString typed = {};  ///< what the user has typed; empty if it was chosen otherwise
 
     [[nodiscard]] bool isEmpty() const { return visit.revision == 0 && file.isEmpty(); }
 };
 
-/// The controls that choose a Baseline.
-class BaselineChooser final : public QWidget
+/// The field for From or To. It takes a typed revision or time, and lists the earlier visits. From can also
+/// be a file.
+class BaselineChooser final : public QComboBox
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(BaselineChooser)
 
 public:
-    BaselineChooser(KeySpace &keys, const VisitLog *visits, OpenTabs &openTabs, QWidget *parent);
+    enum class End { From, To };
+
+    BaselineChooser(End end, KeySpace &keys, const VisitLog *visits, OpenTabs &openTabs, QWidget *parent);
 
     [[nodiscard]] const Baseline &baseline() const { return m_baseline; }
     /// Returns a time with its revision, a typed revision such as "revision 48,213", or the file's name.
@@ -49,6 +49,8 @@ public:
     void setDefaultsToLastVisit(bool isOn);
     /// 0 = no baseline.
     void chooseRevision(qint64 revision);
+    /// Shows what the user had chosen earlier.
+    void choose(const Baseline &baseline);
     void openFileDialog();
 
 signals:
@@ -60,13 +62,13 @@ private:
     void updateVisits();
     void chooseTypedRevision();
     [[nodiscard]] QString nearestRevisionText(qint64 revision) const;
-    void choose(const Baseline &baseline);
+    void chooseItem(int item);
+    [[nodiscard]] QString fieldText() const;
 
+    const End m_end;
     KeySpace &m_keys;
     const VisitLog *const m_log;
     OpenTabs &m_openTabs;
-    QComboBox *m_visit;
-    QLineEdit *m_revision;
     std::vector<Visit> m_visits;
     Baseline m_baseline;
     bool m_awaitsLastVisit = false;

@@ -3,53 +3,79 @@
 
 #include "ui/keyhistory/historymodel.h"
 
+#include <QSet>
 #include <QSplitter>
+
+#include <optional>
+#include <vector>
 
 namespace etcdscope {
 
 class NoteLine;
+class ReviewPage;
 class RowTable;
 class ValueChangeView;
 
-/// The list of a History, and below it the diff of the selected change. Two selected versions of one key are
-/// compared with each other. Every diff reads from older to newer.
+/// The list of a History, and below it the combined diff of the selected changes. A heading stands for the
+/// changes below it. Every diff reads from older to newer.
 class HistoryList final : public QSplitter
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(HistoryList)
 
 public:
-    HistoryList(KeySpace &keys, HistoryModel::Scope scope, QWidget *parent);
+    /// More changes are not compared or reverted at once.
+    static constexpr size_t maxSelected = 20'000;
+    using RowIds = QSet<HistoryModel::RowId>;
+
+    HistoryList(KeySpace &keys, QWidget *parent);
 
     [[nodiscard]] HistoryModel &model() const { return *m_model; }
     [[nodiscard]] RowTable &table() const { return *m_table; }
     /// For what the list lacks. It stands right below the list.
     [[nodiscard]] NoteLine &note() const { return *m_note; }
-    /// Adds a widget to the row above the diff.
-    void addTool(QWidget *tool);
+    /// See HistoryModel::setSource().
+    void setSource(const ChangeSource *source);
     /// As in HistoryModel, but the selection and the rows on screen stay.
-    void setVersions(const VersionRefs &versions);
-    /// The row whose change is shown; -1 = none.
-    [[nodiscard]] int chosenRow() const;
-    void choose(int row);
-    /// No more than `limit` of the selected rows, from the top.
-    [[nodiscard]] QList<int> selectedRows(qsizetype limit) const;
+    void setChanges(const std::vector<HistoryModel::Change> &changes);
+
+    /// The rows of the selected changes, newest first and without headings. Of too many, it has
+    /// maxSelected + 1.
+    [[nodiscard]] const std::vector<int> &selectedRows() const { return m_selected; }
+    /// The only selected change, or else -1.
+    [[nodiscard]] int chosenRow() const { return m_selected.size() == 1 ? m_selected.front() : -1; }
+    /// The selected changes, with the states that are known without asking the store.
+    [[nodiscard]] KeyChanges selectedChanges() const;
+    [[nodiscard]] const RowIds &selectedIds() const { return m_selectedIds; }
+    /// Selects those of the rows that are listed. Returns the first one, or -1.
+    int selectIds(const RowIds &ids);
+    void selectRows(int first, int last);
 
 signals:
-    /// Another row is chosen, or its values have been read.
-    void chosenChanged();
+    /// Other rows are selected, or the values of chosenRow() have been read.
+    void selectionUpdated();
 
 private:
-    void showChosen();
-    void showChange(int row, int olderRow);
-    [[nodiscard]] QString titleOf(int row, int olderRow, const PastValue &after) const;
+    void updateSelection();
+    [[nodiscard]] bool isOneSpanOfKey() const;
+    void showSelection();
+    void showChange(int row, int oldestRow);
+    void showCombinedDiff();
+    [[nodiscard]] QString titleOf(int row, int oldestRow, const PastValue &after) const;
+    [[nodiscard]] QString selectionTitle() const;
 
+    KeySpace &m_keys;
     const StoreFeatures m_features;
     HistoryModel *m_model;
     RowTable *m_table;
     NoteLine *m_note;
     NoteLine *m_cause;
     ValueChangeView *m_view;
+    ReviewPage *m_review; // takes the place of m_view for a combined diff
+    std::vector<int> m_selected;
+    RowIds m_selectedIds;                       // with headings
+    std::optional<HistoryModel::RowId> m_topId; // empty while the list shows its newest row
+    Call<KeyChanges> m_combining;
     bool m_isReplacingRows = false;
 };
 

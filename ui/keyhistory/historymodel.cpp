@@ -3,12 +3,14 @@
 
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
+#include "ui/keyhistory/loghistory.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
 #include "ui/values/linecache.h"
 #include "ui/values/linetext.h"
 #include "ui/widgets/listhabits.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
@@ -17,7 +19,6 @@
 #include <QGuiApplication>
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 namespace etcdscope {
@@ -49,10 +50,9 @@ QString originText(const KeyVersion &version)
 
 } // namespace
 
-HistoryModel::HistoryModel(KeySpace &keys, Scope scope, QObject *parent)
+HistoryModel::HistoryModel(KeySpace &keys, QObject *parent)
     : QAbstractTableModel(parent)
     , m_keys(keys)
-    , m_scope(scope)
     , m_values(new PastValues(keys.store(), this))
     , m_lines(new LineCache(this))
 {
@@ -68,46 +68,47 @@ HistoryModel::HistoryModel(KeySpace &keys, Scope scope, QObject *parent)
     });
 }
 
-void HistoryModel::reset(const QByteArray &folder, LogReader readLog)
+void HistoryModel::setSource(const ChangeSource *source)
 {
-    m_folder = folder;
-    m_readLog = std::move(readLog);
+    m_source = source;
     m_values->clear();
-    setVersions({});
+    m_questions.clear();
+    m_outlived.clear();
+    setChanges({});
 }
 
-std::deque<KeyVersion> HistoryModel::withHeadings(const VersionRefs &versions) const
+std::vector<HistoryModel::Row> HistoryModel::withHeadings(const std::vector<Change> &changes) const
 {
-    std::deque<KeyVersion> rows;
-    qint64 count = 0;
-    for (size_t i = 0; i < versions.size(); ++i) {
-        const KeyVersion &version = versions[i];
-        const bool isLast = i + 1 == versions.size() || versions[i + 1].get().revision != version.revision;
-        rows.push_back(version);
-        if (++count > 1 && isLast && m_scope == Scope::Folder)
-            rows.push_back({.revision = version.revision, .version = count, .time = version.time});
+    std::vector<Row> rows;
+    rows.reserve(changes.size());
+    const auto revisionOf = [&](size_t i) { return m_source->changes()[changes[i].place].revision; };
+    int count = 0;
+    for (size_t i = 0; i < changes.size(); ++i) {
+        const bool isLast = i + 1 == changes.size() || revisionOf(i + 1) != revisionOf(i);
+        rows.push_back({changes[i]});
+        if (++count > 1 && isLast && !isOfOneKey())
+            rows.push_back({changes[i], count});
         count = isLast ? 0 : count;
     }
     return rows;
 }
 
-void HistoryModel::setVersions(const VersionRefs &versions)
+void HistoryModel::setChanges(const std::vector<Change> &changes)
 {
     beginResetModel();
-    m_rows.clear(); // the new rows can then reuse the memory, which is faster than fresh pages
-    m_rows = withHeadings(versions);
+    m_rows = withHeadings(changes);
     m_logged.clear();
     m_lines->clear();
     endResetModel();
 }
 
-void HistoryModel::addNewer(const VersionRefs &versions)
+void HistoryModel::addNewer(const std::vector<Change> &changes)
 {
-    std::deque<KeyVersion> rows = withHeadings(versions);
+    const std::vector<Row> rows = withHeadings(changes);
     if (rows.empty())
         return;
     beginInsertRows({}, 0, int(rows.size()) - 1);
-    std::ranges::move(rows, std::back_inserter(m_rows));
+    m_rows.insert(m_rows.end(), rows.begin(), rows.end());
     endInsertRows();
 }
 
@@ -117,51 +118,30 @@ void HistoryModel::updateCells()
         emit dataChanged(index(0, TimeColumn), index(rowCount() - 1, ChangeColumn), {Qt::DisplayRole});
 }
 
-int HistoryModel::rowOf(const KeyVersion &version) const
-{
-    const auto found = std::find_if(m_rows.rbegin(), m_rows.rend(), [&version](const KeyVersion &one) {
-        return one.revision == version.revision && one.key == version.key &&
-               (one.revision > 0 || one.logStep == version.logStep);
-    });
-    return found == m_rows.rend() ? -1 : int(found - m_rows.rbegin());
-}
-
-int HistoryModel::rowBefore(int row) const
-{
-    constexpr int maxDistance = 5'000; // it is searched for each row that is painted
-    const KeyVersion &version = versionAt(row);
-    for (int older = row + 1; older < std::min(rowCount(), row + maxDistance); ++older) {
-        const KeyVersion &one = versionAt(older);
-        const bool leavesValue = one.source == Source::Log &&
-                                 (one.isVoid || one.keepsValue || (one.isDeletion && version.isDeletion));
-        if (one.key == version.key && !leavesValue)
-            return older;
-    }
-    return -1;
-}
-
-PastValue HistoryModel::valueAfter(int row) const
+HistoryModel::RowId HistoryModel::idOf(int row) const
 {
     const KeyVersion &version = versionAt(row);
-    if (version.value || version.isDeletion)
-        return {Known, version.value, version.isDeletion ? KeyLease() : version.lease};
-    if (version.source == Source::Log && !version.keepsValue)
+    // A request in a WAL may have no revision.
+    return {version.revision > 0 ? version.revision : -1 - version.logStep,
+            isHeading(row) ? QByteArray() : version.key};
+}
+
+PastValue HistoryModel::valueOf(const KeyVersion &version) const
+{
+    const PastValue known = m_source->stateAfter(version);
+    if (known.state == Unknown && version.source == Source::Log && !version.keepsValue)
         return loggedValue(version);
-    if (version.source == Source::Store && !isHeading(row) && m_keys.store().features().history)
-        return m_values->find(version.key, version.revision);
-    return {Unknown};
+    return known.state == Loading ? m_values->find(version.key, version.revision) : known;
 }
 
 PastValue HistoryModel::valueBefore(int row) const
 {
-    const KeyVersion &version = versionAt(row);
-    if (version.version == 1 && !version.isDeletion)
-        return {Known};
-    const bool isStored = version.source == Source::Store && m_keys.store().features().history;
-    // A folder's list may have gaps. That of one key has none, and may have values that the store has lost.
-    if (const int older = isStored && m_scope == Scope::Folder ? -1 : rowBefore(row); older >= 0)
-        return valueAfter(older);
-    return isStored ? m_values->find(version.key, version.revision - 1) : PastValue{Unknown};
+    const KeyChange change = m_source->changeAt(placeOf(row));
+    if (change.before.isKnown())
+        return change.before;
+    if (const KeyVersion *const older = m_source->versionBefore(placeOf(row)))
+        return valueOf(*older);
+    return change.before.state == Loading ? m_values->find(change.key, change.revision - 1) : change.before;
 }
 
 PastValue HistoryModel::loggedValue(const KeyVersion &version) const
@@ -172,7 +152,7 @@ PastValue HistoryModel::loggedValue(const KeyVersion &version) const
     if (m_logged.size() >= maxLogged)
         m_logged.clear();
     LoggedValue &logged = m_logged[version.logStep];
-    logged.reading = m_readLog(version);
+    logged.reading = m_source->log()->readValue(version);
     // PastValues is the context and the messenger, because a const function cannot emit.
     logged.reading.then(m_values, [this, &logged, lease = version.lease](const auto &read) {
         logged.value = read && *read ? PastValue{Known, *read, lease} : PastValue{Unknown};
@@ -193,9 +173,30 @@ DeletionCause HistoryModel::causeOf(int row) const
     if (version.isExpiry || version.isOwn)
         return version.isExpiry ? DeletionCause::Expired : DeletionCause::Deleted;
     const qint64 lease = valueBefore(row).lease.idIfKnown();
-    if (m_scope == Scope::Folder && QDateTime::currentMSecsSinceEpoch() - version.time < justNow)
+    if (m_outlived.contains({version.revision, lease}))
+        return DeletionCause::Deleted;
+    if (!isOfOneKey() && QDateTime::currentMSecsSinceEpoch() - version.time < justNow)
         m_keys.deletions().addDeletion(lease, version.revision);
     return m_keys.deletions().causeOf(lease, version.revision);
+}
+
+void HistoryModel::askForCause(int row)
+{
+    const KeyVersion &version = versionAt(row);
+    if (!version.isDeletion || version.source != Source::Store || !m_keys.store().features().changes ||
+        causeOf(row) != DeletionCause::Unknown)
+        return;
+    const std::pair deletion(version.revision, valueBefore(row).lease.idIfKnown());
+    if (!m_keys.leases() || m_questions.contains(deletion))
+        return;
+    // A lease that is gone by now says nothing, because it may have ended later.
+    m_questions[deletion] = m_keys.deletions().askForCause(deletion.second);
+    m_questions[deletion].then(this, [this, deletion](const Result<DeletionCause> &cause) {
+        if (cause && *cause == DeletionCause::Deleted) {
+            m_outlived.insert(deletion);
+            emit valuesRead();
+        }
+    });
 }
 
 QString HistoryModel::causeText(int row) const
@@ -264,11 +265,11 @@ QString HistoryModel::changeText(int row) const
     } else if (!after.isKnown()) {
         parts += tr("value unavailable");
     } else if (before.bytes || after.bytes) {
-        const QString text = LineText::changeWithFieldNames(
-            m_lines->line({.id = QByteArray::number(m_rows.size() - size_t(row)),
-                           .before = before.bytes,
-                           .after = after.bytes,
-                           .encoding = encodingOf(version.key)}));
+        const QString text =
+            LineText::changeWithFieldNames(m_lines->line({.id = QByteArray::number(placeOf(row)),
+                                                          .before = before.bytes,
+                                                          .after = after.bytes,
+                                                          .encoding = encodingOf(version.key)}));
         parts += version.isDeletion && !text.isEmpty() ? tr("was %1").arg(text) : text;
     }
     parts += notesText(row);
@@ -280,7 +281,11 @@ QString HistoryModel::notesText(int row) const
 {
     const PastValue before = valueBefore(row);
     const PastValue after = valueAfter(row);
-    QStringList notes{before.isKnown() && after.bytes ? leaseChangeText(before, after) : QString(),
+    const Change &change = rowAt(row).change;
+    QStringList notes{change.beginsMatch ? tr("match added")
+                      : change.endsMatch ? tr("match removed")
+                                         : QString(),
+                      before.isKnown() && after.bytes ? leaseChangeText(before, after) : QString(),
                       originText(versionAt(row))};
     notes.removeAll(QString());
     return notes.join(QStringLiteral(" · "));
@@ -302,12 +307,13 @@ QString HistoryModel::timeText(const KeyVersion &version, bool isExact) const
 
 bool HistoryModel::isGrouped(int row) const
 {
-    return m_scope == Scope::Folder && row > 0 && versionAt(row - 1).revision == versionAt(row).revision;
+    return !isOfOneKey() && row > 0 && versionAt(row - 1).revision == versionAt(row).revision;
 }
 
 QString HistoryModel::cellText(int row, int column) const
 {
     const KeyVersion &version = versionAt(row);
+    const QByteArray &folder = m_source->scope().name;
     switch (column) {
     case RevisionColumn:
         return version.revision > 0 ? formatNumber(version.revision) : QStringLiteral("–");
@@ -315,8 +321,8 @@ QString HistoryModel::cellText(int row, int column) const
         return timeText(version);
     case KeyColumn:
         if (isHeading(row))
-            return tr("%Ln key(s) at once", nullptr, int(version.version));
-        return shortName(version.key == m_folder ? version.key : version.key.sliced(m_folder.size()));
+            return tr("%Ln key(s) at once", nullptr, headedRows(row));
+        return listedName(version.key == folder ? version.key : version.key.sliced(folder.size()));
     default:
         if (isHeading(row))
             return {};

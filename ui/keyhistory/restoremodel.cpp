@@ -59,22 +59,22 @@ void RestoreModel::setChanges(const QList<PastChange> &changes, const QByteArray
                          .hasChange = change.rollback != nullptr,
                          .isChecked = change.rollback && change.then && !m_unchecked.contains(change.key),
                          .isRisky = change.kind == PastChange::Kind::MaybeCreated,
-                         .isHidden = isFilteredOut(change)});
+                         .isHidden = isFilteredOut(fresh.size())});
     setItems(std::move(fresh));
 }
 
-bool RestoreModel::isFilteredOut(const PastChange &change) const
+bool RestoreModel::isFilteredOut(size_t item) const
 {
-    return (change.isLeased && !m_showsLeased) || !m_filter.matches(change.key);
+    return (m_changes[qsizetype(item)].isLeased && !m_showsLeased) || !m_matches(item);
 }
 
-void RestoreModel::setFilter(const TextFilter &filter, bool showsLeased)
+void RestoreModel::setFilter(std::function<bool(size_t)> matches, bool showsLeased)
 {
-    m_filter = filter;
+    m_matches = std::move(matches);
     m_showsLeased = showsLeased;
     std::vector<State> filtered = states();
     for (size_t item = 0; item < filtered.size(); ++item)
-        filtered[item].isHidden = isFilteredOut(m_changes.at(qsizetype(item)));
+        filtered[item].isHidden = isFilteredOut(item);
     updateStates(std::move(filtered));
 }
 
@@ -103,12 +103,12 @@ QList<PastChange> RestoreModel::shownChanges() const
     return shown;
 }
 
-StagedChanges RestoreModel::checkedChanges() const
+QList<PastChange> RestoreModel::checkedChanges() const
 {
-    StagedChanges chosen;
+    QList<PastChange> chosen;
     for (size_t item = 0; item < states().size(); ++item) {
         if (isChosen(item))
-            chosen += m_changes[qsizetype(item)].rollback;
+            chosen += m_changes[qsizetype(item)];
     }
     return chosen;
 }

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "core/history/pastchange.h"
-#include "core/keys/textfilter.h"
 #include "ui/review/differencemodel.h"
 
 #include <QSet>
@@ -26,13 +25,14 @@ public:
     [[nodiscard]] Encoding encodingOf(const QByteArray &key) const;
     /// The keys are named without `folder`.
     void setChanges(const QList<PastChange> &changes, const QByteArray &folder);
-    void setFilter(const TextFilter &filter, bool showsLeased);
+    /// `matches` gets an item. Call it again when its answers have changed.
+    void setFilter(std::function<bool(size_t)> matches, bool showsLeased);
     /// Counts the keys that pass setFilter().
     [[nodiscard]] qint64 countOf(PastChange::Kind kind) const;
     [[nodiscard]] const PastChange &changeAt(int row) const { return m_changes[qsizetype(itemOfRow(row))]; }
     [[nodiscard]] int rowOfKey(const QByteArray &key) const; ///< -1 if it has no row
     [[nodiscard]] QList<PastChange> shownChanges() const;    ///< in byte order
-    [[nodiscard]] StagedChanges checkedChanges() const;
+    [[nodiscard]] QList<PastChange> checkedChanges() const;
     /// "+ created", "~ changed", "− deleted", and what is not known.
     [[nodiscard]] static QString markOf(const PastChange &change);
 
@@ -45,14 +45,14 @@ protected:
     [[nodiscard]] qint64 revisionOf(size_t item) const override;
 
 private:
-    [[nodiscard]] bool isFilteredOut(const PastChange &change) const;
+    [[nodiscard]] bool isFilteredOut(size_t item) const;
     [[nodiscard]] static QString leaseChangeText(const PastChange &change);
 
     const Preferences &m_preferences;
     const RevisionClock &m_clock;
     QList<PastChange> m_changes;
     QByteArray m_folder;
-    TextFilter m_filter;
+    std::function<bool(size_t)> m_matches;
     bool m_showsLeased = true;
     QSet<QByteArray> m_unchecked;
 };

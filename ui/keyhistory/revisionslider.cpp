@@ -2,12 +2,14 @@
 #include "ui/keyhistory/revisionslider.h"
 
 #include "ui/text/format.h"
+#include "ui/widgets/flatshapes.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
 
 #include <QHelpEvent>
 #include <QKeyEvent>
+#include <QMouseEvent>
 #include <QPaintEvent>
 #include <QPainter>
 #include <QPalette>
@@ -21,8 +23,12 @@
 namespace etcdscope {
 
 RevisionSlider::RevisionSlider(QWidget *parent)
-    : TimeSlider(1, parent)
+    : QAbstractSlider(parent)
 {
+    setOrientation(Qt::Horizontal);
+    setLayoutDirection(Qt::LeftToRight); // time runs from left to right in every language
+    setFocusPolicy(Qt::StrongFocus);
+    setFixedHeight(2 * fontMetrics().height() + 38);
     setObjectName(QStringLiteral("revisionSlider"));
     setAccessibleName(tr("Revision"));
     setTracking(false);
@@ -92,7 +98,7 @@ bool RevisionSlider::event(QEvent *event)
     const auto *help = event->type() == QEvent::ToolTip ? static_cast<QHelpEvent *>(event) : nullptr;
     const Visit *const visit = help ? visitNear(help->x()) : nullptr;
     if (!visit)
-        return TimeSlider::event(event);
+        return QAbstractSlider::event(event);
     QToolTip::showText(help->globalPos(),
                        plainToolTip(visitText(visit->revision) + u'\n' +
                                     tr("Ctrl+Left, Ctrl+Right: previous or next visit")),
@@ -104,7 +110,7 @@ void RevisionSlider::keyPressEvent(QKeyEvent *event)
 {
     const int direction = event->key() == Qt::Key_Left ? -1 : event->key() == Qt::Key_Right ? 1 : 0;
     if (direction == 0 || !event->modifiers().testFlag(Qt::ControlModifier))
-        return TimeSlider::keyPressEvent(event);
+        return QAbstractSlider::keyPressEvent(event);
     std::optional<qint64> steps;
     for (const Visit &visit : m_visits) {
         const qint64 distance = direction * ((visit.revision - m_span.oldest) / m_stride - value());
@@ -171,12 +177,78 @@ void RevisionSlider::paintEvent(QPaintEvent *)
     for (qint64 at = (m_span.oldest + tick - 1) / tick * tick; xOf(at) < left() + length() - room;
          at += tick) {
         if (std::abs(xOf(at) - handle) > room * 2 / 3 && xOf(at) - left() > room / 3)
-            paintLabel(painter, xOf(at), 0, formatNumber(at), false);
+            paintLabel(painter, xOf(at), formatNumber(at), false);
     }
     if (left() + length() - handle > room * 2 / 3)
-        paintLabel(painter, left() + length(), 0, tr("now"), false);
-    paintLabel(painter, handle, 0, formatNumber(revision()), true);
+        paintLabel(painter, left() + length(), tr("now"), false);
+    paintLabel(painter, handle, formatNumber(revision()), true);
     paintHandle(painter, handle);
+}
+
+void RevisionSlider::paintGround(QPainter &painter, int boundary, qint64 oldest) const
+{
+    painter.fillRect(rect(), palette().base());
+    painter.fillRect(0, height() - 1, width(), 1, palette().midlight());
+    if (hasFocus())
+        flat::drawBox(painter, rect(), Qt::transparent, flat::focusColour(palette()));
+    if (boundary <= 0)
+        return;
+    painter.fillRect(0, 0, boundary, height(), QBrush(palette().color(QPalette::Midlight), Qt::BDiagPattern));
+    painter.setPen(QPen(toneText(palette(), Tone::Muted), 1, Qt::DashLine));
+    painter.drawLine(boundary, 0, boundary, height());
+    const QString text = tr("compacted before revision %1").arg(formatNumber(oldest));
+    const int length = fontMetrics().horizontalAdvance(text) + 12;
+    painter.drawText(QRect(boundary > length ? std::min(boundary, width()) - length : boundary, 2, length,
+                           fontMetrics().height()),
+                     Qt::AlignCenter, text);
+}
+
+void RevisionSlider::paintLine(QPainter &painter, int left, int handle, int right) const
+{
+    painter.fillRect(left, lineY() - 1, handle - left, 2, palette().mid());
+    painter.fillRect(handle, lineY() - 1, right - handle, 3, accent());
+}
+
+void RevisionSlider::paintHandle(QPainter &painter, int x) const
+{
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(QPen(palette().color(hasFocus() ? QPalette::Text : QPalette::Base), 1.5));
+    painter.setBrush(accent());
+    painter.drawRoundedRect(x - 7, lineY() - 10, 14, 20, 3, 3);
+    for (const int grip : {x - 2, x + 1})
+        painter.fillRect(grip, lineY() - 4, 1, 8,
+                         palette().color(QPalette::Active, QPalette::HighlightedText));
+}
+
+void RevisionSlider::paintLabel(QPainter &painter, int x, const QString &text, bool isStrong) const
+{
+    QFont look = font();
+    look.setBold(isStrong);
+    const QFontMetrics metrics(look);
+    const int length = metrics.horizontalAdvance(text);
+    painter.setFont(look);
+    painter.setPen(isStrong ? palette().color(QPalette::Text) : toneText(palette(), Tone::Muted));
+    painter.drawText(std::max(std::min(x - length / 2, width() - length - 4), 4),
+                     lineY() + 12 + metrics.ascent(), text);
+}
+
+void RevisionSlider::mousePressEvent(QMouseEvent *event)
+{
+    setSliderDown(event->button() == Qt::LeftButton);
+    mouseMoveEvent(event);
+}
+
+void RevisionSlider::mouseMoveEvent(QMouseEvent *event)
+{
+    if (isSliderDown())
+        setSliderPosition(valueAt(event->pos().x()));
+    update();
+}
+
+void RevisionSlider::mouseReleaseEvent(QMouseEvent *)
+{
+    setSliderDown(false);
+    update();
 }
 
 } // namespace etcdscope

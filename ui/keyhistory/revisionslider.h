@@ -3,22 +3,23 @@
 
 #include "core/history/historyspan.h"
 #include "core/history/visit.h"
-#include "ui/keyhistory/timeslider.h"
 
-#include <QWidget>
+#include <QAbstractSlider>
 
 #include <vector>
 
 class QEvent;
 class QKeyEvent;
+class QMouseEvent;
 class QPaintEvent;
+class QPainter;
 
 namespace etcdscope {
 
 class RevisionClock;
 
 /// The revisions from the last compaction until now. Bars show the changes that the session has seen.
-class RevisionSlider final : public TimeSlider
+class RevisionSlider final : public QAbstractSlider
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(RevisionSlider)
@@ -42,7 +43,18 @@ private:
     bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
-    [[nodiscard]] int valueAt(int x) const override;
+    void mousePressEvent(QMouseEvent *event) override;
+    void mouseMoveEvent(QMouseEvent *event) override;
+    void mouseReleaseEvent(QMouseEvent *event) override;
+    /// Paints the background. It is hatched left of `boundary`, and names `oldest` there.
+    void paintGround(QPainter &painter, int boundary, qint64 oldest) const;
+    /// Paints the line from `left` to `right`. It is strong from the handle on.
+    void paintLine(QPainter &painter, int left, int handle, int right) const;
+    void paintHandle(QPainter &painter, int x) const;
+    void paintLabel(QPainter &painter, int x, const QString &text, bool isStrong) const;
+    [[nodiscard]] int lineY() const { return fontMetrics().height() + 22; }
+    [[nodiscard]] QColor accent() const { return palette().color(QPalette::Active, QPalette::Highlight); }
+    [[nodiscard]] int valueAt(int x) const;
     [[nodiscard]] int xOf(qint64 revision) const;
     [[nodiscard]] bool isShown(const Visit &visit) const;
     /// The visit whose mark is at `x`, or null.

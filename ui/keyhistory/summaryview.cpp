@@ -12,7 +12,6 @@
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
-#include "ui/text/pendingtext.h"
 #include "ui/text/revisiontext.h"
 #include "ui/text/storetext.h"
 #include "ui/text/timetext.h"
@@ -25,7 +24,6 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
-#include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -36,13 +34,35 @@
 
 namespace etcdscope {
 
-SummaryView::SummaryView(const Sources &sources, BaselineChooser &chooser, QWidget *parent)
+namespace {
+
+/// A state whose value is not known is Unknown, and so is not searched.
+KeyChange keyChangeOfSummary(const PastChange &change)
+{
+    const auto stateOf = [](const std::optional<Entry> &entry) {
+        return entry ? PastValue{PastValue::State::Known, entry->value, entry->lease}
+                     : PastValue{PastValue::State::Known};
+    };
+    return {.key = change.key,
+            .revision = change.now ? change.now->modRevision : 0,
+            .before = change.isOldValueKnown() ? stateOf(change.then) : PastValue{PastValue::State::Unknown},
+            .after = stateOf(change.now)};
+}
+
+} // namespace
+
+SummaryView::SummaryView(const Sources &sources, BaselineChooser &from, const BaselineChooser &to,
+                         QWidget *parent)
     : QWidget(parent)
     , m_sources(sources)
-    , m_chooser(&chooser)
+    , m_chooser(&from)
+    , m_to(to)
+    , m_search(new ChangeSearch(
+          sources.keys, [this](size_t i) { return keyChangeOfSummary(m_result.keys.at(qsizetype(i))); },
+          this))
     , m_model(new RestoreModel(sources.keys.preferences(), sources.keys.feed().clock(), this))
     , m_view(new DifferenceView(QStringLiteral("restore"), *m_model, this))
-    , m_stage(new QPushButton(this))
+    , m_restore(new QPushButton(this))
     , m_empty(new EmptyView(this))
     , m_leased(new QCheckBox(this))
     , m_unknown(new NoteLine(Glyph::Warning, QStringLiteral("sinceUnknown"), this))
@@ -55,7 +75,8 @@ SummaryView::SummaryView(const Sources &sources, BaselineChooser &chooser, QWidg
     m_view->setReviewTitle(tr("What has changed"));
     m_footer = makeFooter();
     connect(m_leased, &QCheckBox::toggled, this, &SummaryView::applyFilter);
-    connect(m_view, &DifferenceView::rowsOrSelectionChanged, this, &SummaryView::updateStageButton);
+    connect(m_view, &DifferenceView::rowsOrSelectionChanged, this, &SummaryView::updateRestoreButton);
+    connect(m_search, &ChangeSearch::progressed, this, &SummaryView::applyFilter);
     applyFilter();
     m_empty->setObjectName(QStringLiteral("sinceEmpty"));
     m_view->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // to fit a small screen
@@ -77,11 +98,13 @@ SummaryView::SummaryView(const Sources &sources, BaselineChooser &chooser, QWidg
         if (m_awaitsCluster && m_sources.keys.feed().state() == LiveFeed::State::Live)
             compareAgain();
     });
-    connect(&sources.keys.apply(), &StageApply::finished, this, [this] {
-        // Compare again after applying staged changes, unless a file would make that read all values.
-        if (m_sinceRevision)
+    // Compare again after the user's own writes, unless a file would make that read all values.
+    const auto followWrite = [this] {
+        if (m_sinceRevision && until() == 0)
             compareAgain();
-    });
+    };
+    connect(&sources.keys.apply(), &StageApply::finished, this, followWrite);
+    connect(&sources.keys.writer(), &KeyWriter::finished, this, followWrite);
 }
 
 SummaryView::~SummaryView() = default;
@@ -107,11 +130,11 @@ QWidget *SummaryView::makeFooter()
         connect(m_model, &QAbstractItemModel::modelReset, button,
                 [this, button] { button->setEnabled(m_model->rowCount() > 0); });
     }
-    m_stage->setObjectName(QStringLiteral("restoreStage"));
-    m_stage->setToolTip(tr("Nothing is written until you apply it in Changes."));
-    setButtonRole(*m_stage, ButtonRole::Main);
-    footer->parts().addWidget(m_stage);
-    connect(m_stage, &QPushButton::clicked, this, &SummaryView::stage);
+    m_restore->setObjectName(QStringLiteral("restoreKeys"));
+    m_restore->setToolTip(tr("Makes the checked keys as they were at From. Later changes are overwritten."));
+    setButtonRole(*m_restore, ButtonRole::Main);
+    footer->parts().addWidget(m_restore);
+    connect(m_restore, &QPushButton::clicked, this, &SummaryView::requestRestore);
     return footer;
 }
 
@@ -136,9 +159,9 @@ void SummaryView::selectKey(const QByteArray &key)
         table().setCurrentIndex(m_model->index(row, 0));
 }
 
-void SummaryView::setFilter(const TextFilter &filter)
+void SummaryView::setQuery(const Query &query)
 {
-    m_filter = filter;
+    m_search->setQuery(query);
     applyFilter();
 }
 
@@ -154,6 +177,7 @@ void SummaryView::stop()
     m_sinceRevision.reset();
     m_sinceFile.reset();
     m_result = {};
+    m_search->setChanges(0);
     m_awaitsCluster = false;
     m_unknown->setText({});
     m_missingTimes->setText({});
@@ -169,11 +193,14 @@ void SummaryView::compare(const QByteArray &folder)
     if (since.isEmpty() && m_chooser->isLoadingVisits())
         return showEmpty(tr("Looking for your last visit…"), {});
     if (since.isEmpty())
-        return showEmpty(tr("Since when?"),
+        return showEmpty(tr("From when?"),
                          m_chooser->whyNoVisit() + u' ' +
                              tr("Enter a revision or a time above, such as “yesterday” or “2 h”, or choose a "
                                 "snapshot or an export."),
                          tr("Choose File…"), askForFile);
+    if (!since.file.isEmpty() && until() > 0)
+        return showEmpty(tr("Not compared"),
+                         tr("A file can only be compared with the present. Clear the field To."));
     if (!since.file.isEmpty()) {
         m_sinceFile = std::make_unique<BaselineFile>(since.file, m_sources.keys, m_folder);
         connect(m_sinceFile.get(), &BaselineFile::finished, this, &SummaryView::showResult);
@@ -182,9 +209,9 @@ void SummaryView::compare(const QByteArray &folder)
                     m_progress.stop();
                     showEmpty(tr("Not compared"), reason, tr("Choose File…"), askForFile);
                 });
-    } else if (since.visit.isComparable()) {
-        m_sinceRevision =
-            std::make_unique<RevisionComparison>(m_sources.keys, m_folder, since.visit, m_sources.namesFile);
+    } else if (since.visit.isComparable() && m_to.baseline().visit.isComparable()) {
+        m_sinceRevision = std::make_unique<RevisionComparison>(m_sources.keys, m_folder, since.visit,
+                                                               m_sources.namesFile, until());
         connect(m_sinceRevision.get(), &RevisionComparison::finished, this, &SummaryView::showResult);
     } else {
         return showEmpty(since.visit.time != 0 ? tr("Cannot compare with this visit")
@@ -243,6 +270,7 @@ void SummaryView::showResult(const Result<PastChanges> &changes)
                                                          ? m_model->changeAt(table().currentIndex().row()).key
                                                          : QByteArray());
     m_wantedKey.reset();
+    m_search->setChanges(size_t(changes->keys.size()));
     m_model->setChanges(changes->keys, m_folder);
     selectKey(selected);
     showCounts();
@@ -328,8 +356,14 @@ QString SummaryView::missingTimesText() const
 
 void SummaryView::applyFilter()
 {
-    m_model->setFilter(m_filter, m_leased->isChecked());
+    // After stop(), the model still has the former list.
+    m_model->setFilter(
+        [this](size_t item) {
+            return item < size_t(m_result.keys.size()) && m_search->matchOf(item) != ChangeSearch::Match::No;
+        },
+        m_leased->isChecked());
     showCounts();
+    updateRestoreButton();
     if (m_result.now.isValid()) {
         m_unknown->setText(caveatsText());
         m_missingTimes->setText(missingTimesText());
@@ -342,7 +376,7 @@ void SummaryView::showCounts()
     using enum PastChange::Kind;
     // Nobody knows whether a key without a name would match the filter.
     const std::optional<qint64> unnamed = m_result.unnamedDeletions;
-    const bool isExact = m_filter.isEmpty() ? unnamed.has_value() : unnamed == 0;
+    const bool isExact = !m_search->hasQuery() ? unnamed.has_value() : unnamed == 0;
     const qint64 known = m_model->countOf(Deleted) + (isExact ? *unnamed : 0);
     const QString deleted = isExact     ? formatNumber(known)
                             : known > 0 ? QString(formatNumber(known) + u'+')
@@ -360,28 +394,32 @@ void SummaryView::showCounts()
                        {changed, deleted, created, {}});
 }
 
-void SummaryView::updateStageButton()
+void SummaryView::updateRestoreButton()
 {
     const int checked = int(m_model->checkCounts().checked);
-    m_stage->setEnabled(checked > 0 && m_sources.keys.store().features().changes);
-    m_stage->setText(checked == 0 ? tr("Stage Restore")
-                                  : tr("Stage Restore of %Ln Key(s)", nullptr, checked));
+    m_restore->setEnabled(checked > 0 && m_sources.keys.store().features().changes &&
+                          !m_search->isSearching());
+    m_restore->setText(checked == 0 ? tr("Restore…") : tr("Restore %Ln Key(s)…", nullptr, checked));
 }
 
-void SummaryView::stage()
+void SummaryView::requestRestore()
 {
-    const StagedChanges checked = m_model->checkedChanges();
-    StagedChanges changes = checked;
-    const qint64 leftOut = m_sources.keys.pending().addUnstaged(changes);
-    if (leftOut == 0)
-        return Workspace::lead(this, ToStage{.api = m_sources.keys.store().api()});
-    QString text =
-        tr("Staged %1.").arg(keysText(changes.size())) + u' ' + PendingText::skippedKeysSentence(leftOut);
-    if (const auto skipped = std::ranges::mismatch(checked, changes).in1; skipped != checked.end()) {
-        selectKey((*skipped)->write.key);
-        text += u' ' + tr("The first is selected.");
-    }
-    emit messageRequested(text);
+    const QList<PastChange> checked = m_model->checkedChanges();
+    const auto plan = [&keys = m_sources.keys, checked, endsNow = until() == 0] {
+        RestorePlan rollbacks;
+        KeyChanges versions;
+        for (const PastChange &change : checked) {
+            if (endsNow) // they also have the TTLs of a file, and overwrite only what the Summary has shown
+                rollbacks.changes += change.rollback;
+            else
+                versions.push_back({.key = change.key,
+                                    .before = {PastValue::State::Unknown},
+                                    .after = keyChangeOfSummary(change).before});
+        }
+        return endsNow ? findEndedLeases(keys, rollbacks) : planRestore(keys, std::move(versions), 1);
+    };
+    emit restoreRequested(
+        {tr("Restore %1 as of %2").arg(keysText(checked.size()), m_chooser->baselineText()), false, plan});
 }
 
 void SummaryView::warnIfOutdated()
@@ -389,7 +427,7 @@ void SummaryView::warnIfOutdated()
     const auto isLater = [this](const SeenChanges::Change &change) {
         return change.revision > m_result.now.value && change.key.startsWith(m_folder);
     };
-    if (m_result.now.isValid() && m_outdated->isHidden() &&
+    if (m_result.now.isValid() && until() == 0 && m_outdated->isHidden() &&
         std::ranges::any_of(m_sources.keys.feed().seen().all(), isLater))
         m_outdated->setText(tr("Keys have changed since this list was made at revision %1.")
                                 .arg(formatNumber(m_result.now.value)),

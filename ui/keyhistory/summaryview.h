@@ -2,9 +2,10 @@
 #pragma once
 
 #include "core/base/result.h"
+#include "core/history/changesearch.h"
 #include "core/history/pastchange.h"
-#include "core/keys/textfilter.h"
 #include "ui/keyhistory/baselinechooser.h"
+#include "ui/keyhistory/restoresheet.h"
 
 #include <QTimer>
 #include <QWidget>
@@ -27,8 +28,8 @@ class RestoreModel;
 class RevisionComparison;
 class RowTable;
 
-/// The Summary in a folder's History: one row for each key that differs from a Baseline. It says what cannot
-/// be known, and stages the restore of the checked keys.
+/// The Summary in a folder's History: one row for each key that differs between From and To. It says what
+/// cannot be known, and offers to make the checked keys as they were at From.
 class SummaryView final : public QWidget
 {
     Q_OBJECT
@@ -43,15 +44,16 @@ public:
         QString namesFile = {}; ///< the IndexCache file with the key names; may be empty
     };
 
-    /// `chooser` is borrowed.
-    SummaryView(const Sources &sources, BaselineChooser &chooser, QWidget *parent);
+    /// `from` and `to` are borrowed.
+    SummaryView(const Sources &sources, BaselineChooser &from, const BaselineChooser &to, QWidget *parent);
     ~SummaryView() override;
 
-    /// Compares with the chooser's baseline. An empty `folder` means all keys.
+    /// Compares From with To. An empty `folder` means all keys.
     void compare(const QByteArray &folder);
     /// Cancels the comparison and drops its result, so that an old list never appears under a new title.
     void stop();
-    void setFilter(const TextFilter &filter);
+    void setQuery(const Query &query);
+    [[nodiscard]] ChangeSearch &search() const { return *m_search; }
     /// Prepares the next list: the row to select, and whether keys with a lease are listed.
     void selectWhenListed(const QByteArray &key, bool showsLeased);
     [[nodiscard]] RowTable &table() const;
@@ -60,12 +62,13 @@ public:
 signals:
     void rowsChanged();
     void eachChangeRequested();
-    void messageRequested(const QString &text);
+    void restoreRequested(const etcdscope::RestoreRequest &request);
     /// The user has chosen Mark in Tree. The arguments are for ChangeMarks::setChanges().
     void markInTreeRequested(const QList<etcdscope::PastChange> &changes, const QString &meaning);
 
 private:
     [[nodiscard]] QWidget *makeFooter();
+    [[nodiscard]] qint64 until() const { return m_to.baseline().visit.revision; } // 0 = now
     void compareAgain() { compare(m_folder); }
     void showProgress();
     void showResult(const Result<PastChanges> &changes);
@@ -77,18 +80,19 @@ private:
     void warnIfOutdated();
     void selectKey(const QByteArray &key);
     void showCounts();
-    void updateStageButton();
-    void stage();
+    void updateRestoreButton();
+    void requestRestore();
     void copyDiff();
 
     const Sources m_sources;
     QByteArray m_folder;
-    TextFilter m_filter;
-    BaselineChooser *m_chooser;
+    BaselineChooser *m_chooser; // From
+    const BaselineChooser &m_to;
+    ChangeSearch *m_search;                // of m_result.keys
     std::optional<QByteArray> m_wantedKey; // to select in the next list
     RestoreModel *m_model;
     DifferenceView *m_view;
-    QPushButton *m_stage;
+    QPushButton *m_restore;
     QWidget *m_footer = nullptr;
     EmptyView *m_empty;
     QCheckBox *m_leased;

@@ -15,6 +15,7 @@
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
@@ -23,11 +24,13 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/backbutton.h"
 #include "ui/workspace/clocktext.h"
+#include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/typedrevision.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAbstractSlider>
+#include <QAction>
 #include <QEvent>
 #include <QKeyEvent>
 #include <QKeySequence>
@@ -124,7 +127,15 @@ void TimeTravelPage::buildLayout()
     restore->setObjectName(QStringLiteral("travelRestore"));
     restore->setToolTip(tr("Lists the keys that differ from now. Nothing is written yet."));
     connect(restore, &QPushButton::clicked, this, &TimeTravelPage::restore);
-    for (QWidget *const part : QList<QWidget *>{back, m_title, label, m_number, restore})
+    auto *const exporting = new QAction(glyphIcon(Glyph::Download), tr("Export…"), this);
+    exporting->setObjectName(QStringLiteral("travelExport"));
+    connect(exporting, &QAction::triggered, this, [this] {
+        Workspace::lead(
+            this, resultDestination(ResultAction::Export, {.prefix = chosenFolder()}, m_present, m_revision));
+    });
+    QToolButton *const exportButton = newHeadButton(exporting, this);
+    exportButton->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    for (QWidget *const part : QList<QWidget *>{back, m_title, label, m_number, exportButton, restore})
         head->parts().addWidget(part, part == m_title);
     m_head = head;
     tintHead();
@@ -311,12 +322,17 @@ void TimeTravelPage::showRevision()
     m_slider->present(m_span, std::min(m_revision, m_span.newest), seenChanges());
 }
 
-/// Leads to the Summary since this revision, for the selected folder if there is one.
-void TimeTravelPage::restore()
+/// The selected folder, or else that of the page.
+QByteArray TimeTravelPage::chosenFolder() const
 {
     const KeyTarget selected = m_tree ? m_tree->browser().currentTarget() : KeyTarget();
-    const bool narrows = selected.isDirectory() && selected.bytes.startsWith(m_folder);
-    Workspace::lead(this, ToFolderHistory{.folder = narrows ? selected.bytes : m_folder,
+    return selected.isDirectory() && selected.bytes.startsWith(m_folder) ? selected.bytes : m_folder;
+}
+
+/// Leads to the Summary since this revision.
+void TimeTravelPage::restore()
+{
+    Workspace::lead(this, ToFolderHistory{.folder = chosenFolder(),
                                           .view = ToFolderHistory::View::Summary,
                                           .revision = m_revision,
                                           .key = m_panel->key()});

@@ -67,6 +67,7 @@ private:
     void showSides(bool tree, bool panel);
     void backToResults();
     void showRevision();
+    [[nodiscard]] QByteArray chosenFolder() const;
     void restore();
     [[nodiscard]] std::vector<qint64> seenChanges() const;
 

@@ -9,6 +9,7 @@
 #include "ui/keyeditor/keymessages.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keyhistory/changemarks.h"
+#include "ui/keyhistory/historypage.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/results/backtoresults.h"
 #include "ui/keylist/results/resultbar.h"
@@ -129,7 +130,11 @@ void KeySpaceView::makeHelpers(const TabContext &tab)
     m_navigator = new KeyNavigator(tab.location, *m_openKey, *m_browser, *m_panel, *m_tabs, *m_parts, this);
     m_conflicts = new ConflictResolver(*m_openKey, *m_navigator, this);
     m_external = new ExternalEditor(m_session, m_link, *m_openKey, page, *m_target, this);
-    auto *const copier = new KeyCopier(m_session, m_link, this);
+    const auto readVersions = [this] {
+        const HistoryPage *const history = m_panel->historyWithVersion();
+        return history ? history->readSelectedVersions() : Call<std::vector<Entry>>();
+    };
+    auto *const copier = new KeyCopier(m_session, m_link, readVersions, this);
     auto *const places =
         new KeyPlaces(m_keys.preferences(), *m_commands->actionAt(CommandPlace::Favorite), *this);
     new KeyDrag(*m_navigator);

@@ -13,6 +13,7 @@
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/messagebar.h"
@@ -405,7 +406,7 @@ void LeasesWorkspace::write(std::vector<Write> writes, const Consent &consent, c
                       emit messageRequested(done);
                   else
                       sheets().message().showMessage(severityOf(outcome->error, Severity::Warning),
-                                                     LeaseText::shortfall(*outcome, total));
+                                                     PendingText::shortfall(*outcome, total));
               });
 }
 

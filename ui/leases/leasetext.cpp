@@ -174,20 +174,4 @@ QString LeaseText::error(const Error &error)
     return errorText(error);
 }
 
-QString LeaseText::shortfall(const WriteOutcome &outcome, qint64 total)
-{
-    if (outcome.kind == WriteOutcome::Kind::Unknown)
-        return tr("The cluster did not answer, so the change may or may not have happened.");
-    if (outcome.written == 0 && outcome.error && isDeclined(*outcome.error))
-        return errorSentence(*outcome.error);
-    const QString count =
-        outcome.written == 0
-            ? tr("Nothing was written.")
-            : tr("Only %1 of %2 keys were written.").arg(formatNumber(outcome.written), formatNumber(total));
-    const QString why = outcome.kind == WriteOutcome::Kind::Conflict
-                            ? tr("Keys that another client has changed in the meantime were skipped.")
-                            : error(outcome.error.value_or(Error()));
-    return tr("%1 %2", "two sentences").arg(count, why);
-}
-
 } // namespace etcdscope

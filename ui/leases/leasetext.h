@@ -28,8 +28,6 @@ public:
     [[nodiscard]] static QString roughly(qint64 milliseconds);
     /// As errorText(), for a call that names a lease.
     [[nodiscard]] static QString error(const Error &error);
-    /// Says why not all of `total` keys were written.
-    [[nodiscard]] static QString shortfall(const WriteOutcome &outcome, qint64 total);
 };
 
 } // namespace etcdscope

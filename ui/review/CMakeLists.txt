@@ -22,8 +22,11 @@ etcdscope_room(
   reviewpage.h
   reviewsection.cpp
   reviewsection.h
+  stagedreview.cpp
+  stagedreview.h
   USES
   base
+  tables
   validation
   kubernetes
   values

@@ -116,10 +116,10 @@ ComparePage::ComparePage(QWidget *parent)
     auto *const sides = new QHBoxLayout(content);
     sides->setContentsMargins(12, 6, 12, 6);
     sides->addLayout(build(m_sides[0], QStringLiteral("compareLeft"),
-                           {tr("Left cluster"), tr("Left key"), tr("Left value")}),
+                           {tr("Left cluster"), tr("Left key"), tr("Left value"), tr("Left revision")}),
                      1);
     sides->addLayout(build(m_sides[1], QStringLiteral("compareRight"),
-                           {tr("Right cluster"), tr("Right key"), tr("Right value")}),
+                           {tr("Right cluster"), tr("Right key"), tr("Right value"), tr("Right revision")}),
                      1);
     framePage(*this, {.header = head, .content = content, .notes = {m_message}, .footer = buildFooter()});
     orderTabsByLayout(*this);
@@ -153,6 +153,15 @@ QLayout *ComparePage::build(Side &side, const QString &name, const QStringList &
         column->addWidget(part, part == side.rows);
     };
     add(side.source = new QComboBox(this), "Cluster", words[0]);
+    add(side.revision = new QLineEdit(this), "Revision", words[3]);
+    auto *const place = new QHBoxLayout;
+    for (QWidget *const part : QList<QWidget *>{side.source, side.revision}) {
+        column->removeWidget(part);
+        place->addWidget(part, 1);
+    }
+    column->addLayout(place);
+    side.revision->setPlaceholderText(tr("Revision: latest"));
+    side.revision->setToolTip(plainToolTip(revisionFieldHint()));
     add(side.key = new QLineEdit(this), "Key", words[1]);
     add(side.facts = new CutLabel(this), "Facts", {});
     add(side.rows = new RowTextView(this), "Rows", words[2]);
@@ -170,21 +179,25 @@ QLayout *ComparePage::build(Side &side, const QString &name, const QStringList &
     };
     connect(side.source, &QComboBox::currentIndexChanged, this, readOther);
     connect(side.key, &QLineEdit::textChanged, this, readOther);
+    connect(side.revision, &QLineEdit::textChanged, this, readOther);
     connect(side.rows, &RowTextView::changeRequested, this,
             [this](bool forward) { goToChange(forward ? m_chosen.end() : m_chosen.first - 1); });
     return column;
 }
 
-void ComparePage::present(const QList<Source> &sources, const QByteArray &leftKey, const QByteArray &rightKey)
+void ComparePage::present(const QList<Source> &sources, const QByteArray &leftKey, const QByteArray &rightKey,
+                          qint64 leftRevision, qint64 rightRevision)
 {
     m_sources = sources;
     for (Side &side : m_sides) {
+        const qint64 revision = &side == m_sides.data() ? leftRevision : rightRevision;
         side.source->clear();
+        side.revision->setText(revision > 0 ? QString::number(revision) : QString());
         side.key->setText(printable(&side == &m_sides[0] ? leftKey : rightKey));
         for (const Source &source : sources)
             side.source->addItem(source.name);
     }
-    m_sides[1].source->setCurrentIndex(leftKey == rightKey && sources.size() > 1 &&
+    m_sides[1].source->setCurrentIndex(leftKey == rightKey && leftRevision == 0 && sources.size() > 1 &&
                                        sources[0].keys->store().api() == sources[1].keys->store().api());
     m_sides[1].key->selectAll();
     ListAndPage::setFullWidth(*this);
@@ -223,10 +236,18 @@ void ComparePage::read(Side &side)
     side.indexed = indexedRevision(side);
     KeySpace *const keys = keysOf(side);
     const QByteArray key = readTypedKey(side.key->text()).bytes;
+    side.revision->setVisible(keys && keys->store().features().history);
     if (!keys || key.isEmpty() || !isVisible())
         return take({}, keys ? tr("Enter a key.") : tr("This connection was closed."));
+    const TypedRevision at =
+        side.isPast() ? side.revisionReader.read(side.revision->text(), *keys) : TypedRevision();
+    if (side.isPast() && at.revision == 0)
+        return take({},
+                    at.isTime
+                        ? at.note
+                        : tr("Enter the revision as a number or a time, or leave it empty for the latest."));
     side.facts->setText(tr("loading…"));
-    side.reading = keys->store().get(key);
+    side.reading = keys->store().get(key, {.at = {at.revision}});
     side.reading.then(this, [this, &side, take,
                              features = keys->store().features()](const Result<ReadResult> &result) {
         const KeySpace *const source = keysOf(side);
@@ -238,14 +259,17 @@ void ComparePage::read(Side &side)
                                   formatExactSize(result->entry->value.size())),
                  result->entry->kind != Entry::Kind::Directory);
         else
-            take({}, result ? tr("This key does not exist.") : errorSentence(result.error()), bool(result));
+            take({},
+                 result ? side.isPast() ? tr("This key did not exist then.") : tr("This key does not exist.")
+                        : errorSentence(result.error()),
+                 bool(result));
     });
 }
 
 bool ComparePage::isRightOlder() const
 {
     const auto isSnapshot = [this](const Side &side) {
-        return keysOf(side) && !keysOf(side)->store().features().changes;
+        return side.isPast() || (keysOf(side) && !keysOf(side)->store().features().changes);
     };
     return isSnapshot(m_sides[1]) && !isSnapshot(m_sides[0]);
 }
@@ -282,10 +306,11 @@ void ComparePage::compare()
             if (m_isStale)
                 return compare();
             m_secret->setVisible(compared.hasSecret);
-            const bool isOneKey =
-                keysOf(m_sides[0]) == keysOf(m_sides[1]) && m_sides[0].key->text() == m_sides[1].key->text();
+            const bool isOneKey = keysOf(m_sides[0]) == keysOf(m_sides[1]) &&
+                                  m_sides[0].key->text() == m_sides[1].key->text() &&
+                                  m_sides[0].revision->text() == m_sides[1].revision->text();
             m_summary->setText(!m_sides[0].value() || !m_sides[1].value() ? tr("Compare two keys")
-                               : isOneKey ? tr("Enter another key to compare.")
+                               : isOneKey ? tr("Enter another key or revision to compare.")
                                           : compared.summary);
             const int scroll = m_sides[0].rows->verticalScrollBar()->value();
             m_changes.clear();

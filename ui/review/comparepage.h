@@ -4,6 +4,7 @@
 #include "core/edit/stage/stagedchange.h"
 #include "core/store/keystore.h"
 #include "core/values/valuepair.h"
+#include "ui/workspace/typedrevision.h"
 
 #include <QList>
 #include <QPointer>
@@ -29,7 +30,8 @@ class MessageBar;
 class RowTextView;
 class SecretButton;
 
-/// Two keys side by side with their difference. Each can be of any open cluster, and follows its changes.
+/// Two keys side by side with their difference. Each can be of any open cluster, and either follows
+/// its changes or is of a past revision.
 /// Single changes can be taken across. They are staged, and each side is shown with its staged change.
 class ComparePage final : public QWidget
 {
@@ -46,8 +48,10 @@ public:
 
     explicit ComparePage(QWidget *parent);
 
-    /// The left key is of the first source. If both keys are equal, the right one is of the second.
-    void present(const QList<Source> &sources, const QByteArray &leftKey, const QByteArray &rightKey);
+    /// The left key is of the first source. If both keys are equal, the right one is of the second,
+    /// unless the left one is that of a past revision.
+    void present(const QList<Source> &sources, const QByteArray &leftKey, const QByteArray &rightKey,
+                 qint64 leftRevision = 0, qint64 rightRevision = 0);
     /// Chooses the source of the right key, after present().
     void setRightSource(int index);
 
@@ -64,6 +68,8 @@ private:
     {
         QComboBox *source = nullptr;
         QLineEdit *key = nullptr;
+        QLineEdit *revision = nullptr;
+        RevisionReader revisionReader;
         CutLabel *facts = nullptr;
         RowTextView *rows = nullptr;
         std::optional<Entry> entry;
@@ -74,6 +80,7 @@ private:
         bool isRead = false; ///< it is known to be a key, or not to exist
         SharedChange staged; ///< when it was compared
 
+        [[nodiscard]] bool isPast() const;
         /// Whether the staged change is based on `entry`.
         [[nodiscard]] bool showsStaged() const;
         [[nodiscard]] std::optional<QByteArray> value() const;

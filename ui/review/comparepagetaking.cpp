@@ -98,7 +98,12 @@ QByteArray ComparePage::keyOf(const Side &side)
 
 SharedChange ComparePage::stagedOf(const Side &side) const
 {
-    return keysOf(side) ? keysOf(side)->stage().find(keyOf(side)) : nullptr;
+    return keysOf(side) && !side.isPast() ? keysOf(side)->stage().find(keyOf(side)) : nullptr;
+}
+
+bool ComparePage::Side::isPast() const
+{
+    return !revision->isHidden() && !revision->text().trimmed().isEmpty();
 }
 
 bool ComparePage::Side::showsStaged() const
@@ -124,6 +129,8 @@ QString ComparePage::objectionTo(size_t target) const
         return tr("There is no change to copy.");
     if (!keysOf(to)->store().features().changes)
         return unchangeableText();
+    if (to.isPast())
+        return tr("A past revision cannot be changed.");
     if (keysOf(to)->drafts().contains(keyOf(to)))
         return tr("Save or discard your edit first.");
     if (to.staged != stagedOf(to) || (to.staged && !to.showsStaged()))

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/pendingtext.h"
 
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
 
@@ -40,6 +42,24 @@ QString PendingText::stagingBlockedSentence(const QByteArray &key)
               "or "
               "discard that first.")
         .arg(shortName(key));
+}
+
+QString PendingText::shortfall(const WriteOutcome &outcome, qint64 total)
+{
+    if (outcome.kind == WriteOutcome::Kind::Unknown)
+        return tr("The cluster did not answer, so the change may or may not have happened.");
+    if (outcome.written == 0 && outcome.error && isDeclined(*outcome.error))
+        return errorSentence(*outcome.error);
+    const QString count =
+        outcome.written == 0
+            ? tr("Nothing was written.")
+            : tr("Only %1 of %2 keys were written.").arg(formatNumber(outcome.written), formatNumber(total));
+    const QString why = outcome.kind == WriteOutcome::Kind::Conflict
+                            ? tr("Keys that another client has changed in the meantime were skipped.")
+                        : outcome.error && outcome.error->kind == ErrorKind::NotFound
+                            ? tr("The lease does not exist. It may have expired.")
+                            : errorText(outcome.error.value_or(Error()));
+    return tr("%1 %2", "two sentences").arg(count, why);
 }
 
 } // namespace etcdscope

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/edit/author.h"
+#include "core/edit/writeoutcome.h"
 #include "core/store/keystore.h"
 
 #include <QCoreApplication>
@@ -22,6 +23,8 @@ public:
     [[nodiscard]] static QString skippedKeysSentence(qint64 keys);
     /// Says that nothing was staged, because `key` has a conflicting staged change or unsaved edit.
     [[nodiscard]] static QString stagingBlockedSentence(const QByteArray &key);
+    /// Says how many of `total` keys were written, and why the others were not.
+    [[nodiscard]] static QString shortfall(const WriteOutcome &outcome, qint64 total);
 };
 
 } // namespace etcdscope

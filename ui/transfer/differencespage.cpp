@@ -67,7 +67,7 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, FrameRow 
     connectSides(new PlaceForm(QStringLiteral("left"), tr("Co&nnection"), tr("&Prefix"), places,
                                {.isSource = true, .hasFolder = true}, this),
                  new PlaceForm(QStringLiteral("right"), tr("Co&nnection"), tr("&Prefix"), places,
-                               {.hasFolder = true}, this),
+                               {.hasRevision = true, .hasFolder = true}, this),
                  session);
     m_source->queryRows()->setRemark(tr("A key is compared if it matches on either side."));
     m_ignore = new IgnoreForm(*m_source, *m_destination, this);
@@ -446,9 +446,7 @@ void DifferencesPage::updateButtons()
     m_stage->setVisible(hasRows && isWritable);
 
     const std::optional<size_t> current = m_view->currentItem();
-    const bool hasPresentSides = !hasFolder() && !m_source->choice().at.isValid();
-    m_pick->setVisible(current && m_model->keyOf(*current).kind != ComparedKey::Kind::Same &&
-                       hasPresentSides);
+    m_pick->setVisible(current && m_model->keyOf(*current).kind != ComparedKey::Kind::Same && !hasFolder());
     setObjection(*m_pick, m_ignore->rules().concernValues()
                               ? tr("Single changes are staged without the ignore rules. Turn them off first.")
                               : QString());
@@ -508,7 +506,8 @@ void DifferencesPage::compareCurrent()
     }
     const SharedPair pair = m_model->keyOf(*m_view->currentItem()).pair;
     m_sideBySide->present(sources, pair->isReversed ? pair->name : pair->source.key,
-                          pair->isReversed ? pair->source.key : pair->name);
+                          pair->isReversed ? pair->source.key : pair->name, m_source->choice().at.value,
+                          m_destination->choice().at.value);
     m_sideBySide->setRightSource(int(sources.size()) - 1);
     showSideBySide(true);
     m_sideBySide->setFocus(Qt::OtherFocusReason);

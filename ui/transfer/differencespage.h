@@ -22,7 +22,7 @@ struct TransferRequest;
 /// One side may be a folder of files, which is never changed. With a query, it compares the keys that match
 /// on either side. Ignore rules apply to all that it shows and stages.
 ///
-/// The form with the query and the revision is "left", and the other one "right". Swapping only exchanges
+/// The form with the query is "left", and the other one "right". Swapping only exchanges
 /// their roles as source and target, so it reads nothing again.
 class DifferencesPage final : public SurveyPage
 {

@@ -102,12 +102,14 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
     addRow({}, m_prefix->note());
     connect(m_prefix, &PrefixField::changed, this, &PlaceForm::changed);
     connect(m_prefix, &QLineEdit::returnPressed, this, &PlaceForm::enter);
-    if (offer.isSource) {
+    if (offer.isSource || offer.hasRevision) {
         m_revision = addLine(tr("Re&vision"), name + QLatin1String("Revision"), tr("latest"));
         m_revision->setToolTip(plainToolTip(revisionFieldHint()));
         m_revisionNote = new NoteLine(Glyph::Clock, name + QLatin1String("RevisionNote"), this);
         column->insertWidget(1, m_revisionNote);
         connect(this, &PlaceForm::changed, this, &PlaceForm::explainRevision);
+    }
+    if (offer.isSource) {
         m_hidden = addLine(tr("Hidden pat&hs"), name + QLatin1String("Hidden"),
                            tr("none; for example /app/_secrets"));
         m_hidden->setToolTip(tr("The v2 API does not list names that begin with “_”. Enter their full paths, "
@@ -272,8 +274,9 @@ void PlaceForm::restore(const KeySpace *keys, const QByteArray &prefix, const So
         keepPrefix();
     }
     m_prefix->setBytes(prefix);
-    if (m_offer.isSource) {
+    if (m_revision)
         m_revision->setText(choice.at.isValid() ? QString::number(choice.at.value) : QString());
+    if (m_offer.isSource) {
         QStringList paths;
         for (const QByteArray &path : choice.hidden)
             paths +=
@@ -357,8 +360,9 @@ void PlaceForm::arrange()
         m_prefix->setVisible(!isFolder());
     }
     setFirstFocus(*this, isFile() ? m_file->line() : isFolder() ? m_folder->line() : m_prefix);
-    if (m_offer.isSource) {
+    if (m_revision)
         m_revision->setVisible(features && features->history);
+    if (m_offer.isSource) {
         m_hidden->setVisible(features && features->hiddenKeys);
         m_query->forgetSample();
     }

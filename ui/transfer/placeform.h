@@ -37,8 +37,9 @@ class PlaceForm final : public QWidget
 public:
     struct Offer
     {
-        Session *only = nullptr; ///< offers only the APIs of this session; null = all open places
-        bool isSource = false;   ///< with a query, and a revision or the hidden paths of v2
+        Session *only = nullptr;  ///< offers only the APIs of this session; null = all open places
+        bool isSource = false;    ///< with a query, and a revision or the hidden paths of v2
+        bool hasRevision = false; ///< although it is no source
         bool hasFile = false;
         bool hasFolder = false; ///< with a file for each key
     };

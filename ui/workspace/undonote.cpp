@@ -37,6 +37,22 @@ void UndoNote::setWriteSize(qsizetype bytes, bool mayBeLarger)
     refresh();
 }
 
+void UndoNote::setChanges(const StagedChanges &changes)
+{
+    qsizetype bytes = 0;
+    for (const SharedChange &change : changes) {
+        const Write &write = change->write;
+        const qsizetype before = write.expected ? write.expected->value.size() : 0;
+        bytes += Journal::bytesFor(write.key.size(), before,
+                                   write.wanted == Write::Wanted::Unchanged ? before : write.value.size());
+    }
+    setWriteSize(bytes);
+    checkValues(2 * quint32(changes.size()), [changes](quint32 i) {
+        const Write &write = changes[i / 2]->write;
+        return Entry{write.key, i % 2 == 0 && write.expected ? write.expected->value : write.value};
+    });
+}
+
 void UndoNote::checkValues(quint32 count, const std::function<Entry(quint32)> &at)
 {
     const WorkKeeper *const keeper = m_keys.workKeeper();

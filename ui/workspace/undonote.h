@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/edit/stage/stagedchange.h"
 #include "core/store/entry.h"
 #include "ui/widgets/noteline.h"
 
@@ -29,6 +30,8 @@ public:
     /// Looks for secrets that are not stored even with a keychain. A worker calls `at` for each of the
     /// `count` values. Call it after setWriteSize().
     void checkValues(quint32 count, const std::function<Entry(quint32)> &at);
+    /// Does both for these writes.
+    void setChanges(const StagedChanges &changes);
 
 private:
     void refresh();

@@ -65,9 +65,11 @@ class TestLogHistory : public QObject
 
     [[nodiscard]] QString copiedValue() const
     {
-        if (!QTest::qWaitFor([this] { return part("historyCopy")->isEnabled(); }, 10'000))
+        if (!soon([this] { return part("historyRecoveredSave")->isEnabled(); }))
             return {};
-        part<QPushButton>("historyCopy")->click();
+        QGuiApplication::clipboard()->clear();
+        part<QAbstractButton>("historyCopy")->click();
+        (void)soon([] { return !QGuiApplication::clipboard()->text().isEmpty(); });
         return QGuiApplication::clipboard()->text();
     }
 
@@ -96,7 +98,7 @@ private slots:
         offer()->click();
         ETCDSCOPE_SOON(textOf("historyRequest").contains(u"alice deleted it."));
         QCOMPARE(copiedValue(), u"postgres://db.example/shop"_s);
-        QCOMPARE(namelessWidgets(*part("keyHistoryPage")), QString());
+        QCOMPARE(namelessWidgets(*part("historyPage")), QString());
         QVERIFY(!part("historyRestore") && part("historyRecoveredStage"));
 
         part<QPushButton>("historyRecoveredSave")->click();

@@ -186,7 +186,7 @@ private slots:
         QCOMPARE(ActionRegistry::fullTextOf(f->action("keys.history")), u"History"_s);
         f->select("/app/a");
         f->press(Qt::Key_H, Qt::ControlModifier);
-        QTRY_VERIFY(f->find<QWidget>("keyHistoryPage") && f->isShown("keyHistoryPage"));
+        QTRY_VERIFY(f->find<QWidget>("historyPage") && f->isShown("historyPage"));
     }
 
     void searchInValuesIsAnAction()

@@ -102,7 +102,7 @@ private slots:
         if (QTest::currentTestFailed() || std::ranges::none_of(listed, &PastChange::isOldValueKnown))
             return;
 
-        QVERIFY(checkAll() && w->click("restoreStage") && apply());
+        QVERIFY(checkAll() && w->click("restoreKeys") && w->click("restoreStage") && apply());
         Dump expected = now;
         for (const PastChange &change : listed) {
             if (change.then)
@@ -140,8 +140,8 @@ private slots:
         QCOMPARE(markOf("/app/c"), u"+ created"_s);
         QVERIFY(markOf("/other").isEmpty() && w->click("changeMarksLink") && markOf("/app/").isEmpty());
 
-        QVERIFY(w->trigger("keys.changesSince") && w->click("restoreAll") && w->click("restoreStage") &&
-                apply());
+        QVERIFY(w->trigger("keys.changesSince") && w->click("restoreAll") && w->click("restoreKeys") &&
+                w->click("restoreStage") && apply());
         QCOMPARE(all(), "/alive x " + before);
         QVERIFY(w->trigger("view.keys"));
         ETCDSCOPE_SOON(w->compares("0 0 0", "restore"));
@@ -177,7 +177,7 @@ private slots:
         open();
         ETCDSCOPE_SOON(keys().feed().isCurrent());
         QVERIFY(goTo("/many/") && w->trigger("keys.folderChangesSince"));
-        QVERIFY(emptyTitle() == u"Since when?" && w->says("sinceEmpty", "Only a saved connection"));
+        QVERIFY(emptyTitle() == u"From when?" && w->says("sinceEmpty", "Only a saved connection"));
         const qint64 before = relay->bytesToClient();
         enterRevision("4");
         ETCDSCOPE_SOON(w->compares("1 0 0", "restore"));
@@ -212,7 +212,7 @@ private slots:
         QVERIFY(w->trigger("keys.changesSince"));
         enterRevision("33");
         ETCDSCOPE_SOON(w->compares("1 3 1", "restore"));
-        QVERIFY(checkAll() && w->click("restoreStage") && apply());
+        QVERIFY(checkAll() && w->click("restoreKeys") && w->click("restoreStage") && apply());
         QVERIFY(all() == before);
     }
 
@@ -225,9 +225,8 @@ private slots:
         server->kill();
         enterRevision("3");
         ETCDSCOPE_SOON(emptyTitle() == u"Not compared");
-        QVERIFY(server->restart() && w->click("restoreStage"));
-        QVERIFY(w->says("sinceMessage", "Skipped 1") &&
-                w->part<QAbstractItemView>("restoreRows")->currentIndex().data() == u"/b"_s);
+        QVERIFY(server->restart() && w->click("restoreKeys") && w->click("restoreStage"));
+        QVERIFY(w->says("keptNote", "a staged change: /b."));
         QVERIFY(keys().drafts().contains("/b") && keys().stage().changes().size() == 1);
     }
 
@@ -256,7 +255,7 @@ private slots:
         chooseFile(path);
         QVERIFY(w->compares(kind == "plain" ? "1+ 1 2" : "1 1 1", "restore"));
         QCOMPARE(w->says("sinceUnknown", "1 key(s) are not in the file"), kind == "etcdctl");
-        QVERIFY(checkAll() && w->click("restoreStage") && apply());
+        QVERIFY(checkAll() && w->click("restoreKeys") && w->click("restoreStage") && apply());
         QCOMPARE(all(), kind == "plain" ? "/a 1 /b 1 /c 3 /same 1" : before);
         QCOMPARE(entry("old").value, "1");
     }
@@ -300,7 +299,7 @@ private slots:
              {std::pair("/put/", "revision 4 "), std::pair("/del/", "revision 6 ")}) {
             Workspace::lead(w->view->workspace("keys"), ToPast{.item = folder, .isFolder = true});
             QVERIFY(w->says("travelTitle", title));
-            QVERIFY(w->click("travelRestore") && w->says("restoreStage", "1 Key"));
+            QVERIFY(w->click("travelRestore") && w->says("restoreKeys", "1 Key"));
         }
     }
 
@@ -412,7 +411,9 @@ private:
     }
     void chooseFile(const QString &path) const
     {
-        QVERIFY(w->click("sinceFile"));
+        QVERIFY(w->has("since"));
+        auto *const from = w->part<QComboBox>("since");
+        emit from->activated(from->count() - 1);
         QFileDialog *const dialog = w->window.findChildren<QFileDialog *>().constLast();
         emit dialog->fileSelected(path);
         dialog->close();

@@ -160,7 +160,7 @@ private slots:
                 w->says("travelTitle", "revision 2"));
         QVERIFY(travelTo(time) && w->says("travelMessage", "revision 3"));
         ETCDSCOPE_SOON(w->says("travelTitle", "revision 3"));
-        QVERIFY(w->click("travelRestore") && w->says("restoreStage", "1 Key"));
+        QVERIFY(w->click("travelRestore") && w->says("restoreKeys", "1 Key"));
 
         w->view->showWorkspace("watch");
         QVERIFY(w->trigger("watch.new") && w->type("watchFrom", "1 h ago"));

@@ -125,7 +125,7 @@ private:
                                            {"bulkDeleteConfirm", &WalkSheets::answerBulkDelete},
                                            {"renameConfirm", &WalkSheets::answerRename},
                                            {"timeToLivePopover", &WalkSheets::answerTimeToLive},
-                                           {"historyStage", &WalkSheets::answerHistory}}) {
+                                           {"historyBack", &WalkSheets::answerHistory}}) {
             if (shows(part)) {
                 (this->*answer)();
                 return true;
@@ -283,19 +283,19 @@ private:
         if (auto *const table = visible<QAbstractItemView>("historyTable"); versions() > 0)
             table->setCurrentIndex(table->model()->index(takesEarlier ? 1 : dice.bounded(versions()), 0));
         settle();
-        if (soon([this] { return isOn("historyStage"); }, takesEarlier ? 2'000 : 80) &&
-            press(chance(60) ? "historyStage" : "historyRestore"))
-            count("restore");
-        if (shows("historyReplace") && chance(50)) {
-            forgivePending(key);
-            if (const SharedChange staged = keys().stage().find(key))
-                forgivePending(staged->write.partner); // a staged rename is one change
-            press("historyReplace");
+        const char *const button = isOn("historyRevert") && chance(40) ? "historyRevert" : "historyRestore";
+        if (soon([&] { return isOn(button); }, takesEarlier ? 2'000 : 80) && press(button)) {
+            const bool hasChanges =
+                soon([this] { return isOn("restoreStage") || says("restoreConfirm", "Continue"); },
+                     takesEarlier ? 2'000 : 300);
+            if (hasChanges && (isOwed || chance(80)) &&
+                press(shows("restoreStage") ? "restoreStage" : "restoreConfirm")) {
+                count("restore");
+                owedLeases -= key; // the version has the lease that it had then
+                mayLoseLease += key;
+            }
+            press("restoreCancel");
         }
-        if (QuestionSheet *const question = askedQuestion(w->window, "historyQuestion"))
-            question->cancel();
-        if (!shows("historyStage"))
-            owedLeases -= key; // the version has the lease that it had then
         press("historyBack");
     }
 

@@ -131,6 +131,7 @@ etcdscope_test_classes(ui_window CLASSES copiedcommands copysources querytransfe
 etcdscope_test_classes(ui_window CLASSES help settings languages LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES accessibility LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES keycommands keysframe locations LABELS ui integration)
+etcdscope_test_classes(ui_window CLASSES historysearch revert LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES commandtargets LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES everycommand LABELS ui integration TIMEOUT 1800)
 # Qt Test's limit of five minutes is for all rows of a function together.

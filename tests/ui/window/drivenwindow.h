@@ -142,9 +142,12 @@ public:
     [[nodiscard]] bool select(const char *list, const QByteArray &text) const
     {
         const bool isThere = lists(list, text);
-        if (isThere)
-            part<QAbstractItemView>(list)->setCurrentIndex(findRow(list, text));
-        return isThere;
+        if (!isThere)
+            return false;
+        // After a simulated shortcut, Qt believes that Ctrl is still down, and would add to the selection.
+        QTest::keyRelease(part(list), Qt::Key_Control);
+        part<QAbstractItemView>(list)->setCurrentIndex(findRow(list, text));
+        return true;
     }
     [[nodiscard]] bool click(const char *button) const
     {

@@ -405,6 +405,12 @@ protected:
                 QTest::keyClick(field, Qt::Key_Return);
                 QVERIFY(waitFor("restoreRows"));
                 look("the changes since a revision");
+                m_view->findChild<QAbstractButton *>(QStringLiteral("historyEachChange"))->click();
+                QVERIFY(waitFor("historyRevert"));
+                m_view->findChild<QAbstractButton *>(QStringLiteral("historyRevert"))->click();
+                QVERIFY(waitFor("restoreStage"));
+                look("the review of a revert");
+                m_view->findChild<QAbstractButton *>(QStringLiteral("restoreCancel"))->click();
             }
             leave();
             prepare();

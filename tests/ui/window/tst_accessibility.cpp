@@ -34,13 +34,13 @@ private slots:
             "ClusterBoard CommandPalette ComparePage ConnectionsPage CopyPage "
             "DeleteSheet DifferencesPage EventPanel ExportPage FieldSheet FolderPage FormatDialog "
             "ResultTable "
-            "GrantSheet HexView ImportDialog KeyHistoryPage LeasePage LeasePanel LockPage LogPanel "
+            "GrantSheet HexView ImportDialog HistoryPage LeasePage LeasePanel LockPage LogPanel "
             "ManifestView MeasureSheet NamespacePage PlanView UsageBar UsageBreakdown "
             "MemberPage MemberSheet ResolvePage NewKeyPage PermissionSheet PlanSheet ProfileForm "
             "PutBackSheet "
             "RenameSheet ReviewPage RevokeSheet RunPage RunSheet SaveSheet SecretDialog "
             "ShortcutDialog StartPage TestDialog TimeTravelPage TlsGroup TransactionPage "
-            "FolderHistoryPage SummaryView WatchSheet SettingsDialog ManualDialog ReportDialog TunnelGroup";
+            "RestoreSheet SummaryView WatchSheet SettingsDialog ManualDialog ReportDialog TunnelGroup";
         QByteArrayList missed = wanted.split(' ');
         missed.removeIf([this](const QByteArray &name) { return m_audit.classes.contains(name); });
         QCOMPARE(missed.join(' '), QByteArray());

@@ -47,7 +47,8 @@ QList<QPair<QRect, const QWidget *>> contentsOf(const QWidget &page)
         const QByteArray name = QByteArray(part->metaObject()->className()).replace("etcdscope::", "");
         const bool isView =
             area && !qobject_cast<const QScrollArea *>(area) && !qobject_cast<const QHeaderView *>(area);
-        const bool isOther = part->objectName() == u"stageHint" || part->inherits("etcdscope::TimeSlider") ||
+        const bool isOther = part->objectName() == u"stageHint" ||
+                             part->inherits("etcdscope::RevisionSlider") ||
                              QByteArrayList{"EmptyView",  "Card",           "UsageBar",  "TimelineCharts",
                                             "LeaseChart", "AccessQuestion", "HealthPane"}
                                  .contains(name);

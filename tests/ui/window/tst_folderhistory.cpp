@@ -30,7 +30,7 @@ class TestFolderHistory : public QObject, ChangesFixture
 
     [[nodiscard]] QAbstractItemView &table() const
     {
-        return *w->view->findChild<QWidget *>(u"folderHistoryPage"_s)
+        return *w->view->findChild<QWidget *>(u"historyPage"_s)
                     ->findChild<QAbstractItemView *>(u"historyTable"_s);
     }
     [[nodiscard]] const HistoryModel &model() const { return *static_cast<HistoryModel *>(table().model()); }
@@ -183,14 +183,14 @@ private slots:
         QCOMPARE(w->says("historyNote", "was compacted"), compacted > 1);
         for (int row = 0; row < model().rowCount(); ++row) {
             const KeyVersion &change = model().versionAt(row);
-            if (!change.isDeletion)
+            if (!change.isDeletion || model().isHeading(row))
                 continue;
             const QString event = model().index(row, HistoryModel::EventColumn).data().toString();
             const bool saysDoubt =
                 model().index(row, HistoryModel::ChangeColumn).data().toString().startsWith(u"had a lease");
             const bool endedLease = isRevoke.at(change.revision);
             QCOMPARE(event, endedLease && !saysDoubt ? u"− Lease ended"_s : u"− Deleted"_s);
-            if (change.revision <= connected)
+            if (change.revision <= connected) // none of these has been selected
                 QCOMPARE(saysDoubt, model().valueBefore(row).lease != 0);
         }
     }
@@ -240,21 +240,6 @@ private slots:
         QVERIFY(w->lists("historyTable", "a|+ Created|me"));
     }
 
-    void aDeletedKeyIsRestoredThroughTheReview()
-    {
-        for (const char *words : {"put /f/a 1", "put /f/b 1", "del /f/a", "put /f/c 1"})
-            ctl(words);
-        open();
-        show("/f/");
-        QVERIFY(w->select("historyTable", "a|− Deleted"));
-        QVERIFY(w->says("historyEffect", "revision 3"));
-        QVERIFY(w->click("historyRestore"));
-        QVERIFY(w->says("restoreStage", "1 Key")); // deleting /f/c is not checked
-        QCOMPARE(all(), "/f/b 1 /f/c 1");
-        QVERIFY(w->click("restoreStage") && apply());
-        QCOMPARE(all(), "/f/a 1 /f/b 1 /f/c 1");
-    }
-
     void aCommandMeansTheSelectedRow()
     {
         for (const char *words : {"put /f/a 1", "put /f/b 1"})
@@ -265,9 +250,9 @@ private slots:
         QVERIFY(w->trigger("keys.copyKey"));
         QCOMPARE(QGuiApplication::clipboard()->text(), u"/f/a"_s);
         QVERIFY(w->trigger("keys.history"));
-        QVERIFY(w->has("keyHistoryPage"));
+        QVERIFY(w->says("historyFacts", "Versions: 1"));
         QVERIFY(w->trigger("go.back"));
-        QVERIFY(w->says("historyFacts", "2 change"));
+        QVERIFY(w->says("historyFacts", "2 change") && w->says("historyTitle", "/f/a · revision 2"));
     }
 
     void onlyTheLatestRevisionsAreReplayedUnasked()
@@ -286,6 +271,11 @@ private slots:
         QVERIFY(w->type("sinceRevision", "1\r") && w->click("historyNoteLink"));
         QVERIFY(w->lists("historyTable", "old|+ Created"));
         ETCDSCOPE_SOON(!w->part("historyNote"));
+        // Back does not lose what the user has asked for.
+        QVERIFY(w->select("historyTable", "old|+ Created") && w->trigger("keys.history") &&
+                w->says("historyFacts", "Versions"));
+        QVERIFY(w->trigger("go.back") && w->says("historyTitle", "/f/old · revision 2") &&
+                w->says("historyFacts", "after revision 1"));
     }
 
     void largeOrManyValuesShortenTheReplay()

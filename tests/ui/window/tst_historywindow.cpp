@@ -78,7 +78,7 @@ private slots:
         QVERIFY(w->trigger("historyCompare"));
         ETCDSCOPE_SOON(textOf("historyRows").contains("- three\n+ five"));
         QVERIFY(w->select("historyTable", "two · local copy"));
-        QVERIFY(w->click("historyRestore") && w->confirm("save"));
+        QVERIFY(w->click("historyRestore") && w->confirm("restore"));
         ETCDSCOPE_SOON(all() == "/k two");
     }
 
@@ -133,7 +133,8 @@ private slots:
         ctl("del /k");
         ctl("put /other 1");
         open();
-        QVERIFY(goTo("/k") && w->trigger("keys.history") && w->click("historyStage") && apply());
+        QVERIFY(goTo("/k") && w->trigger("keys.history") && w->click("historyRevert") &&
+                w->click("restoreStage") && apply());
         QCOMPARE(all(), "/k mine /other 1");
     }
 
@@ -168,9 +169,9 @@ private slots:
         QCOMPARE(listed, ctl("get --prefix /many/ --keys-only --rev=13"));
         QVERIFY(w->click("travelRestore"));
         QVERIFY(w->compares("1 1 1", "restore"));
-        QVERIFY(w->says("restoreStage", "2 Key") && w->click("restoreAll") && w->click("restoreStage") &&
-                apply());
-        QCOMPARE(ctl("get --prefix /many/"), ctl("get --prefix /many/ --rev=13"));
+        QVERIFY(w->says("restoreKeys", "2 Key") && w->click("restoreAll") && w->click("restoreKeys") &&
+                w->confirm("restore"));
+        QTRY_COMPARE(ctl("get --prefix /many/"), ctl("get --prefix /many/ --rev=13"));
         QCOMPARE(entry("/outside").value, "1");
     }
 

@@ -104,7 +104,8 @@ private slots:
                 (command.isEmpty() || w->trigger(command.constData())));
         QVERIFY(key != podKey || w->says("objectOwner", "Owned by"));
         const int top = topOf(part.constData());
-        QVERIFY2(top > 0 && top <= 170, QByteArray::number(top).constData());
+        const int rowOfFromAndTo = command == "keys.history" ? 36 : 0;
+        QVERIFY2(top > 0 && top <= 170 + rowOfFromAndTo, QByteArray::number(top).constData());
         QCOMPARE(topOf("keyTabs"), w->part("searchBar")->parentWidget()->mapTo(&w->window, QPoint()).y());
         picture(QTest::currentDataTag());
     }

@@ -335,7 +335,7 @@ private slots:
         open();
         QVERIFY(goTo("/registry/") && w->trigger("keys.travel") && w->type("travelRevision", "2\r") &&
                 w->says("travelTitle", "revision 2") && w->click("travelRestore") && w->click("restoreAll") &&
-                w->click("restoreStage"));
+                w->click("restoreKeys") && w->click("restoreStage"));
         ETCDSCOPE_SOON(keys().stage().find(web));
         keys().apply().start(StageApply::Manner::AtOnce);
         QVERIFY(asks("serves the object without validating") && goOn());

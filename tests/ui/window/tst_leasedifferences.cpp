@@ -31,7 +31,7 @@ private slots:
         travelTo(then);
         QVERIFY(w->counts("restoreDifferent", "3"));
         QVERIFY(w->lists("restoreRows", "permanent", "|no lease → lease …"));
-        QVERIFY(w->click("restoreStage") && apply());
+        QVERIFY(w->click("restoreKeys") && w->click("restoreStage") && apply());
         QCOMPARE(field("/a/permanent", "Lease"), 0);
         QCOMPARE(field("/a/leased", "Lease"), former);
         QCOMPARE(field("/a/moved", "Lease"), former);
@@ -44,7 +44,8 @@ private slots:
         ctl("lease revoke " + QByteArray::number(former, 16));
         open();
         travelTo(2);
-        QVERIFY(w->click("restoreStage") && w->click("reviewChooseTime") && w->confirm("endedLease") &&
+        QVERIFY(w->click("restoreKeys") && w->says("restoreDanger", "The lease of /a/k has ended") &&
+                w->click("restoreConfirm") && w->click("reviewChooseTime") && w->confirm("endedLease") &&
                 apply());
         QCOMPARE(grantedFor(*server, "/a/k"), 600);
     }
@@ -54,10 +55,9 @@ private slots:
         ctl("put /k 1");
         ctl("put /k 1 --lease=" + QByteArray::number(leaseWithKeys(*server, 600, {}), 16));
         open();
-        QVERIFY(goTo("/k") && w->trigger("keys.history") && w->select("historyTable", "+ Created") &&
-                w->says("historyLeaseEffect", "removes the lease"));
-        QVERIFY(w->click("historyRestore") && w->says("reviewNote", "TTL removed") && apply());
-        QCOMPARE(field("/k", "Lease"), 0);
+        QVERIFY(goTo("/k") && w->trigger("keys.history") && w->select("historyTable", "+ Created"));
+        QVERIFY(w->click("historyRestore") && w->says("reviewNote", "TTL removed") && w->confirm("restore"));
+        ETCDSCOPE_SOON(field("/k", "Lease") == 0);
     }
 
     void betweenClustersOnlyTheGrantedTimeCounts()

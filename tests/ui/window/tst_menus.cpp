@@ -379,7 +379,7 @@ private slots:
         QVERIFY(pickForTableRow("one", "Favorite"));
         QCOMPARE(keys().preferences().favourites(), QByteArrayList{"/app/one"});
         QVERIFY(pickForTableRow("two", "History"));
-        ETCDSCOPE_SOON(w->part("keyHistoryPage"));
+        ETCDSCOPE_SOON(w->part("historyPage"));
         QCOMPARE(w->view->findChild<KeysWorkspace *>()->current().key(), "/app/two");
         QVERIFY(goTo("/app/") && pickForTableRow("one", "&Delete…") && w->confirm("bulkDelete"));
         ETCDSCOPE_SOON(all() == "/a 1 /app/two second");
@@ -436,7 +436,7 @@ private slots:
         QVERIFY(goTo("/a"));
         w->part("valueText")->setFocus();
         press("Ctrl+H");
-        ETCDSCOPE_SOON(w->part("keyHistoryPage"));
+        ETCDSCOPE_SOON(w->part("historyPage"));
     }
 #endif
 

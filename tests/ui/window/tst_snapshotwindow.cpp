@@ -177,8 +177,8 @@ private slots:
         ETCDSCOPE_SOON(view()->workspace("usage")->isVisible() && shows(u"exact at revision 6"_s));
 
         Workspace::lead(view()->workspace("cluster"), ToFolderHistory{.folder = "/app/"});
-        ETCDSCOPE_SOON(part("folderHistoryPage") && shows(u"red → green"_s));
-        QVERIFY(!part("historyRestore"));
+        ETCDSCOPE_SOON(part("historyPage") && shows(u"red → green"_s));
+        QVERIFY(!part("historyRestore") && !part("historyRevert"));
         Workspace::lead(view()->workspace("cluster"), ToPast{.item = "/app/colour", .revision = 2});
         ETCDSCOPE_SOON(part("timeTravelPage") && shows(u"red"_s));
         QVERIFY(!member.hasPendingConnections() && !peer.hasPendingConnections() &&

@@ -103,7 +103,8 @@ private slots:
         since("4");
         ETCDSCOPE_SOON(w->says("sinceMissingTimes", "not connected yet") &&
                        w->says("sinceMissingTimes", "Deletions have no time") && !w->part("sinceUnknown"));
-        QVERIFY(w->click("restoreStage") && w->select("stageList", "/a") && w->trigger("changes.drop"));
+        QVERIFY(w->click("restoreKeys") && w->click("restoreStage") && w->select("stageList", "/a") &&
+                w->trigger("changes.drop"));
         QCOMPARE(keys().drafts().size(), 0);
         QVERIFY(apply());
         QCOMPARE(all(), "/a 2 /b 1 /gone 1");

@@ -161,7 +161,8 @@ private slots:
             ToFolderHistory{.folder = "/a/", .view = ToFolderHistory::View::Summary, .revision = 2});
         QVERIFY(w->select("restoreRows", "stringData.password changed"));
         verifyCovered("reviewRows", "reviewShowValues");
-        QVERIFY(w->click("restoreStage") && w->select("stageList", "stringData.password changed"));
+        QVERIFY(w->click("restoreKeys") && w->click("restoreStage") &&
+                w->select("stageList", "stringData.password changed"));
         verifyCovered("reviewRows", "reviewShowValues");
         QVERIFY(apply());
         QCOMPARE(entry("/a/db").value, yamlSecret("hunter2"));

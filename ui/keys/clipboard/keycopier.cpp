@@ -8,6 +8,7 @@
 #include "core/commands/putsource.h"
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
+#include "core/store/readsteps.h"
 #include "core/values/formats/yaml.h"
 #include "core/values/hexdump.h"
 #include "core/values/jsonscanner.h"
@@ -16,6 +17,7 @@
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/exittext.h"
 #include "ui/workspace/chosenshell.h"
 
@@ -56,11 +58,12 @@ QString jsonValue(const QByteArray &value)
 
 } // namespace
 
-KeyCopier::KeyCopier(const Session &session, Link &link, QObject *parent)
+KeyCopier::KeyCopier(const Session &session, Link &link, VersionReader readVersions, QObject *parent)
     : QObject(parent)
     , m_store(link.keys().store())
     , m_session(session)
     , m_link(link)
+    , m_readVersions(std::move(readVersions))
 {
 }
 
@@ -180,7 +183,7 @@ void KeyCopier::copyValues(const QByteArrayList &keys)
 {
     withEntries(keys, [this](const std::vector<Entry> &entries) {
         if (entries.size() == 1)
-            return putValue(entries.front().value);
+            return putValue(entries.front().value, m_origin);
         QStringList lines;
         for (const Entry &entry : entries)
             lines += isText(entry.value) ? wholeText(entry.value) : hexText(entry.value);
@@ -301,32 +304,24 @@ void KeyCopier::copyRevisions(const QByteArrayList &keys)
 
 void KeyCopier::withEntries(const QByteArrayList &keys, const Use &use)
 {
-    m_toRead = keys;
-    m_read.clear();
     m_exit = {};
     m_use = use;
     m_counting.cancel();
-    readNext();
-}
-
-void KeyCopier::readNext()
-{
-    if (m_toRead.isEmpty()) {
-        if (m_read.empty())
-            emit noted(tr("Nothing was copied: the key no longer exists"));
-        else
-            countSecrets();
-        return;
-    }
-    m_reading = m_store.get(m_toRead.takeFirst());
-    m_reading.then(this, [this](const Result<ReadResult> &result) {
-        if (!result) {
-            emit noted(tr("Nothing was copied. %1").arg(errorSentence(result.error())));
-            return;
-        }
-        if (result->entry)
-            m_read.push_back(*result->entry);
-        readNext();
+    m_reading = m_readVersions();
+    const bool isPast = m_reading.isActive();
+    if (!isPast)
+        m_reading = readKeys(m_store, {keys.begin(), keys.end()}, {}, DeniedKeys::Fail);
+    m_reading.then(this, [this, isPast](Result<std::vector<Entry>> entries) {
+        if (!entries && entries.error().kind == ErrorKind::Compacted)
+            return emit noted(tr("Nothing was copied: the value of this version is unavailable"));
+        if (!entries)
+            return emit noted(tr("Nothing was copied. %1").arg(errorSentence(entries.error())));
+        if (entries->empty())
+            return emit noted(tr("Nothing was copied: the key no longer exists"));
+        m_read = std::move(*entries);
+        const qint64 revision = m_read.front().modRevision;
+        m_origin = isPast && revision > 0 ? positionText(m_store.features(), revision) : QString();
+        countSecrets();
     });
 }
 

@@ -31,8 +31,11 @@ public:
     /// Says that more than maxRows are selected.
     [[nodiscard]] static QString limitText();
 
-    /// Both are borrowed.
-    KeyCopier(const Session &session, Link &link, QObject *parent = nullptr);
+    /// Reads the past versions that are selected. The call is inactive if the stored values are meant.
+    using VersionReader = std::function<Call<std::vector<Entry>>()>;
+
+    /// `session` and `link` are borrowed.
+    KeyCopier(const Session &session, Link &link, VersionReader readVersions, QObject *parent);
 
     /// What copyKeys() puts on the clipboard, and what it then says.
     static void setNames(QMimeData &data, const QByteArrayList &keys);
@@ -70,9 +73,8 @@ private:
     using Use = std::function<void(const std::vector<Entry> &entries)>;
     using Command = std::function<std::optional<QString>(const QByteArray &key)>;
 
-    /// Reads the keys one after the other. Keys that no longer exist are left out.
+    /// Keys that no longer exist are left out.
     void withEntries(const QByteArrayList &keys, const Use &use);
-    void readNext();
     void putValue(const QByteArray &value, const QString &remark = {});
     void countSecrets();
     void copyPuts(const QByteArrayList &keys, const std::function<QString(const Entry &, Api)> &source);
@@ -82,9 +84,10 @@ private:
     KeyStore &m_store;
     const Session &m_session;
     Link &m_link;
-    Call<ReadResult> m_reading;
+    const VersionReader m_readVersions;
+    Call<std::vector<Entry>> m_reading;
     Call<void> m_counting;
-    QByteArrayList m_toRead;
+    QString m_origin; // names the version, if one past version is copied
     std::vector<Entry> m_read;
     ValueExit m_exit; // of m_read
     Use m_use;

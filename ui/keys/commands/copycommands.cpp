@@ -10,6 +10,7 @@
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/commands/keycontext.h"
 #include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/parts/keypanel.h"
 
 #include <QByteArrayList>
 #include <QClipboard>
@@ -58,7 +59,8 @@ KeyCommand copyAs(void (KeyCopier::*copy)(const QByteArrayList &), KeyCommand co
 
 bool showsUnsavedValue(const KeyContext &context)
 {
-    return context.isOpenKey() && (context.key.draft() || context.key.staged());
+    return context.isOpenKey() && !context.panel.historyWithVersion() &&
+           (context.key.draft() || context.key.staged());
 }
 
 void copyShownValue(const KeyContext &context)
@@ -123,8 +125,12 @@ void copyLink(const KeyContext &context)
 
 QList<KeyCommand> KeyCommands::copyCommands(const StoreFeatures &features)
 {
+    // A version in a History has a value even if its key is gone now.
+    static constexpr auto needsValue = [](const KeyContext &c) {
+        return c.panel.historyWithVersion() ? QString() : needsStoredKey(c);
+    };
     const auto needsServer = [](const KeyContext &c) {
-        return c.features().changes ? needsStoredKey(c) : tr("Commands are not available for a snapshot.");
+        return c.features().changes ? needsValue(c) : tr("Commands are not available for a snapshot.");
     };
     const auto needsEtcdctl = [needsServer](const KeyContext &c) {
         if (c.keys().store().api() != Api::V3)
@@ -140,7 +146,7 @@ QList<KeyCommand> KeyCommands::copyCommands(const StoreFeatures &features)
     };
     const auto copyStoredAs = [](void (KeyCopier::*copy)(const QByteArrayList &), KeyCommand command) {
         command.effect = Effect::Reads;
-        command.whyNot = command.whyNot ? command.whyNot : needsStoredKey;
+        command.whyNot = command.whyNot ? command.whyNot : +needsValue;
         return copyAs(copy, std::move(command));
     };
     return {
@@ -163,7 +169,7 @@ QList<KeyCommand> KeyCommands::copyCommands(const StoreFeatures &features)
          .takes = Takes::Rows,
          .staysOnPage = true,
          .isListed = isNoFolder,
-         .whyNot = [](const KeyContext &c) { return showsUnsavedValue(c) ? QString() : needsStoredKey(c); },
+         .whyNot = [](const KeyContext &c) { return showsUnsavedValue(c) ? QString() : needsValue(c); },
          .run = copyShownValue},
         {.id = "keys.copyLink",
          .text = tr("Copy Link"),

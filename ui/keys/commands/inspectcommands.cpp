@@ -4,6 +4,7 @@
 #include "core/session/link.h"
 #include "core/session/session.h"
 #include "core/tables/slots.h"
+#include "ui/keyhistory/historypage.h"
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/commands/keycontext.h"
 #include "ui/keys/parts/keynavigator.h"
@@ -48,7 +49,10 @@ void startComparison(const KeyContext &context)
     const QList<KeyTarget> rows = context.rows(3);
     if (rows.size() > 2 || std::ranges::any_of(rows, &KeyTarget::isDirectory))
         return context.showStatus(KeyCommands::tr("Select one or two keys to compare."));
-    context.panel.showComparison(comparableKeys(context), rows.first().bytes, rows.last().bytes);
+    const HistoryPage *const history =
+        rows.size() == 1 && context.features().history ? context.panel.historyWithVersion() : nullptr;
+    context.panel.showComparison(comparableKeys(context), rows.first().bytes, rows.last().bytes,
+                                 history ? history->selectedVersion()->revision : 0);
     context.navigator.focusValue();
 }
 
@@ -94,7 +98,7 @@ QList<KeyCommand> KeyCommands::inspectCommands()
     const QList<KeyCommand> commands{
         {.id = "keys.history",
          .text = tr("History"),
-         .terms = tr("versions, restore a value"),
+         .terms = tr("versions, restore a value, revert a change"),
          .icon = Glyph::History,
          .shortcut = systemkeys::history,
          .section = MenuSection::InspectKey,

@@ -2,6 +2,7 @@
 #include "core/session/link.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keyeditor/newkeypage.h"
+#include "ui/keyhistory/historypage.h"
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/commands/keycontext.h"
 #include "ui/keys/parts/keypanel.h"
@@ -23,6 +24,11 @@ void startTransfer(const KeyContext &context, TransferRequest::Kind kind)
     } else if (!selected.parts.empty()) {
         request->prefix = selected.commonParent(context.separator());
         request->selection = selected.ranges();
+    }
+    const HistoryPage *const history = context.panel.historyWithVersion();
+    if (history && context.features().history && kind != TransferRequest::Kind::Import) {
+        const KeyVersion &version = *history->selectedVersion();
+        request->revision = version.revision - (version.isDeletion ? 1 : 0);
     }
     context.navigateTo(ToTransfer{request, context.link.api()});
 }

@@ -350,7 +350,7 @@ void KeyNavigator::showInPanel()
             m_panel.showNothing();
     }
     if (at.tool)
-        m_panel.showTool(at.tool, at.kind == Location::Kind::Folder ? at.name : QByteArray());
+        m_panel.showTool(at);
     m_isShowing = wasShowing;
     updateSelection();
 }

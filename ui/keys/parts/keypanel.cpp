@@ -18,8 +18,7 @@
 #include "ui/keyeditor/keytabbar.h"
 #include "ui/keyeditor/newkeypage.h"
 #include "ui/keyeditor/timetolivesheet.h"
-#include "ui/keyhistory/folderhistorypage.h"
-#include "ui/keyhistory/keyhistorypage.h"
+#include "ui/keyhistory/historypage.h"
 #include "ui/keys/parts/commandtarget.h"
 #include "ui/keys/parts/folderpage.h"
 #include "ui/tables/apppanel.h"
@@ -119,11 +118,10 @@ void KeyPanel::flush()
 void KeyPanel::updateTabBar()
 {
     const QWidget *const page = m_stack->currentWidget();
-    const bool showsFolder =
-        page == m_folder || (page == m_folderHistory && !m_folderHistory->folder().isEmpty());
-    m_tabBar->setActive(page == m_page || page == m_history || showsFolder);
-    m_header->setVisible(m_tabBar->count() > 0 && (m_tabBar->isActive() || page == m_empty ||
-                                                   page == m_folderHistory || page == m_run));
+    m_tabBar->setActive(page == m_page || page == m_folder ||
+                        (page == m_history && !m_history->scope().name.isEmpty()));
+    m_header->setVisible(m_tabBar->count() > 0 &&
+                         (m_tabBar->isActive() || page == m_empty || page == m_history || page == m_run));
 }
 
 void KeyPanel::offerNewKey()
@@ -172,60 +170,60 @@ void KeyPanel::showKey()
     show(m_page);
 }
 
+HistoryPage &KeyPanel::historyPage()
+{
+    if (m_history)
+        return *m_history;
+    const IndexCache *const names = m_tab.session.indexCache();
+    m_history = new HistoryPage(m_link, m_key,
+                                {.keys = m_keys,
+                                 .openTabs = m_tab.openTabs,
+                                 .visits = m_link.api() == Api::V3 ? m_tab.observers.visits() : nullptr,
+                                 .namesFile = names ? names->path() : QString()},
+                                m_snapshot ? m_tab.observers.outcomeMatching() : nullptr, m_actions, this);
+    m_stack->addWidget(m_history);
+    connect(m_history, &HistoryPage::left, this, [this] {
+        if (!m_history->scope().isKey)
+            return emit sheetLeft();
+        showKey();
+        focusValue();
+    });
+    connect(m_history, &HistoryPage::selectionChanged, this, &KeyPanel::tableSelectionChanged);
+    connect(m_history, &HistoryPage::markInTreeRequested, this, &KeyPanel::marksRequested);
+    connect(m_history, &HistoryPage::restoreRequested, this, &KeyPanel::showRestore);
+    return *m_history;
+}
+
 void KeyPanel::showHistory()
 {
-    if (!m_history) {
-        m_history =
-            new KeyHistoryPage(m_tab.openTabs, m_key, m_target, m_snapshot,
-                               m_snapshot ? m_tab.observers.outcomeMatching() : nullptr, m_actions, this);
-        m_stack->addWidget(m_history);
-        connect(m_history, &KeyHistoryPage::noted, this, &KeyPanel::noted);
-        connect(m_history, &KeyHistoryPage::left, this, [this] {
-            showKey();
-            focusValue();
-        });
-        connect(m_history, &KeyHistoryPage::restoreRequested, this, [this](bool stages) {
-            showKey();
-            stages ? m_page->stage(true) : m_page->startSave();
-        });
-    }
-    m_history->present();
-    show(m_history);
+    show(&historyPage());
+    m_history->presentOpenKey();
+    updateTabBar();
     m_history->setFocus(Qt::OtherFocusReason);
 }
 
 void KeyPanel::showFolderHistory(const ToFolderHistory &destination)
 {
-    if (!m_folderHistory) {
-        const IndexCache *const names = m_tab.session.indexCache();
-        m_folderHistory =
-            new FolderHistoryPage(m_link,
-                                  {.keys = m_keys,
-                                   .openTabs = m_tab.openTabs,
-                                   .visits = m_link.api() == Api::V3 ? m_tab.observers.visits() : nullptr,
-                                   .namesFile = names ? names->path() : QString()},
-                                  m_actions, this);
-        m_stack->addWidget(m_folderHistory);
-        connect(m_folderHistory, &FolderHistoryPage::left, this, &KeyPanel::sheetLeft);
-        connect(m_folderHistory, &FolderHistoryPage::selectionChanged, this,
-                &KeyPanel::tableSelectionChanged);
-        connect(&m_folderHistory->summary(), &SummaryView::markInTreeRequested, this,
-                &KeyPanel::marksRequested);
-    }
-    show(m_folderHistory);
-    m_folderHistory->present(destination);
+    show(&historyPage());
+    m_history->present(destination);
     updateTabBar();
-    m_folderHistory->setFocus(Qt::OtherFocusReason);
+    m_history->setFocus(Qt::OtherFocusReason);
+}
+
+const HistoryPage *KeyPanel::historyWithVersion() const
+{
+    return m_history && m_tab.location.shows(*m_history) && m_history->selectedVersion() ? m_history
+                                                                                         : nullptr;
 }
 
 QList<KeyTarget> KeyPanel::selectedTableRows(qsizetype limit) const
 {
-    if (m_stack->currentWidget() != m_folderHistory)
+    if (m_stack->currentWidget() != m_history)
         return m_folder && m_tab.location.shows(*m_folder) ? m_folder->selectedRows(limit)
                                                            : QList<KeyTarget>();
     QList<KeyTarget> rows;
-    if (m_tab.location.shows(*m_folderHistory)) {
-        for (const QByteArray &key : m_folderHistory->selectedKeys(limit))
+    if (m_tab.location.shows(*m_history)) {
+        for (const QByteArray &key : m_history->selectedKeys(limit))
             rows += KeyTarget{.kind = KeyTarget::Kind::Key, .bytes = key};
     }
     return rows;
@@ -233,8 +231,9 @@ QList<KeyTarget> KeyPanel::selectedTableRows(qsizetype limit) const
 
 qint64 KeyPanel::selectedTableRowCount() const
 {
-    if (m_stack->currentWidget() == m_folderHistory)
-        return selectedTableRows(CommandTarget::maxRows + 1).size();
+    if (m_stack->currentWidget() == m_history)
+        return m_tab.location.shows(*m_history) ? m_history->selectedKeys(CommandTarget::maxRows + 1).size()
+                                                : 0;
     return m_folder && m_tab.location.shows(*m_folder) ? m_folder->selectedRowCount() : 0;
 }
 
@@ -242,8 +241,8 @@ void KeyPanel::clearTableSelection()
 {
     if (m_folder)
         m_folder->clearSelection();
-    if (m_folderHistory)
-        m_folderHistory->clearSelection();
+    if (m_history)
+        m_history->clearSelection();
 }
 
 FolderPage &KeyPanel::folderPage()
@@ -293,10 +292,13 @@ void KeyPanel::showSlot(const QByteArray &slot)
 
 bool KeyPanel::focusTableFilter()
 {
-    const bool hasKeyboard = m_folder && m_folder->isAncestorOf(QApplication::focusWidget());
-    if (hasKeyboard)
+    if (m_folder && m_folder->isAncestorOf(QApplication::focusWidget()))
         m_folder->focusFilter();
-    return hasKeyboard;
+    else if (m_history && m_history->isAncestorOf(QApplication::focusWidget()))
+        m_history->focusSearch();
+    else
+        return false;
+    return true;
 }
 
 bool KeyPanel::exportTableMatches()
@@ -305,14 +307,14 @@ bool KeyPanel::exportTableMatches()
 }
 
 void KeyPanel::showComparison(const QList<ComparePage::Source> &sources, const QByteArray &left,
-                              const QByteArray &right)
+                              const QByteArray &right, qint64 leftRevision)
 {
     if (!m_compare) {
         m_compare = new ComparePage(this);
         m_stack->addWidget(m_compare);
         connect(m_compare, &ComparePage::left, this, &KeyPanel::sheetLeft);
     }
-    m_compare->present(sources, left, right);
+    m_compare->present(sources, left, right, leftRevision);
     show(m_compare);
 }
 
@@ -337,7 +339,7 @@ void KeyPanel::showSeveral(qint64 rows)
 
 bool KeyPanel::showsHistory() const
 {
-    return front() == m_history || front() == m_folderHistory;
+    return front() == m_history;
 }
 
 bool KeyPanel::showsRun() const
@@ -426,18 +428,29 @@ void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind,
     m_rename->focusFirst();
 }
 
-void KeyPanel::showTimeToLive(const std::vector<QByteArray> &keys)
+template<class WritingSheet> void KeyPanel::showWritingSheet(WritingSheet *sheet)
 {
-    auto *const sheet = new TimeToLiveSheet(m_keys, m_target, keys);
     connect(sheet, &Sheet::cancelled, this, &KeyPanel::leaveSheet);
     connect(sheet, &Sheet::cancelled, sheet, &QObject::deleteLater);
-    connect(sheet, &TimeToLiveSheet::finished, this, &KeyPanel::leaveSheet);
-    connect(sheet, &TimeToLiveSheet::reported, this, [this, sheet](const QString &text, bool isComplete) {
-        isComplete ? emit noted(text) : m_kept->showMessage(Severity::Warning, text);
+    connect(sheet, &WritingSheet::finished, this, &KeyPanel::leaveSheet);
+    connect(sheet, &WritingSheet::reported, this, [this, sheet](const QString &text, bool isComplete) {
+        if (!text.isEmpty())
+            isComplete ? emit noted(text) : m_kept->showMessage(Severity::Warning, text);
         sheet->deleteLater();
     });
     show(sheet);
     sheet->setFocus(Qt::OtherFocusReason);
+}
+
+void KeyPanel::showTimeToLive(const std::vector<QByteArray> &keys)
+{
+    showWritingSheet(new TimeToLiveSheet(m_keys, m_target, keys));
+}
+
+void KeyPanel::showRestore(const RestoreRequest &request)
+{
+    m_page->flush();
+    showWritingSheet(new RestoreSheet(m_keys, m_target, request));
 }
 
 void KeyPanel::stage(const std::function<StagedChanges()> &changes)
@@ -493,12 +506,14 @@ void KeyPanel::showPage(QWidget *page)
     show(page);
 }
 
-void KeyPanel::showTool(QWidget *tool, const QByteArray &folder)
+void KeyPanel::showTool(const Location &location)
 {
     m_page->flush();
-    tool == m_history ? showHistory() : show(tool);
-    if (tool == m_folderHistory)
-        m_folderHistory->resume(folder);
+    show(location.tool);
+    const bool isKey = location.kind == Location::Kind::Key;
+    if (location.tool == m_history)
+        m_history->resume(
+            {isKey || location.kind == Location::Kind::Folder ? location.name : QByteArray(), isKey});
     updateTabBar();
 }
 
@@ -512,8 +527,8 @@ void KeyPanel::show(QWidget *page)
         m_rename->abandon();
     if (m_folder && page != m_folder && !qobject_cast<Sheet *>(page))
         m_folder->leave();
-    if (m_folderHistory && page != m_folderHistory && !qobject_cast<Sheet *>(page))
-        m_folderHistory->leave();
+    if (m_history && page != m_history && !qobject_cast<Sheet *>(page))
+        m_history->leave();
     m_newName.clear();
     auto *const sheet = qobject_cast<Sheet *>(page);
     if (!sheet)

@@ -10,6 +10,7 @@
 #include "ui/keytree/selectedkeys.h"
 #include "ui/review/comparepage.h"
 #include "ui/text/destination.h"
+#include "ui/workspace/location.h"
 #include "ui/workspace/workspacespec.h"
 
 #include <QPointer>
@@ -29,10 +30,9 @@ class BulkRunView;
 class CommandPlaces;
 class DeleteSheet;
 class EmptyView;
-class FolderHistoryPage;
 class FolderPage;
 class FrameRow;
-class KeyHistoryPage;
+class HistoryPage;
 class KeyPage;
 class KeySpace;
 class KeyTabBar;
@@ -43,6 +43,7 @@ class RenameSheet;
 class SheetLayer;
 class SnapshotInfo;
 class WriteTarget;
+struct RestoreRequest;
 
 /// The right side: the open key, the form for a new one, what is to be done to many, or why there is nothing
 /// of it. While a bulk operation is not looked at, a notice says how far it is.
@@ -61,6 +62,8 @@ public:
     void showHistory();
     void showFolderHistory(const ToFolderHistory &destination);
     [[nodiscard]] bool showsHistory() const; ///< of a key or a folder
+    /// The History, if it is on the screen and has a selected version; otherwise null.
+    [[nodiscard]] const HistoryPage *historyWithVersion() const;
     /// The selected rows of a folder's table or History, if one of these is the page; no more than `limit`.
     [[nodiscard]] QList<KeyTarget> selectedTableRows(qsizetype limit) const;
     [[nodiscard]] qint64 selectedTableRowCount() const;
@@ -72,7 +75,7 @@ public:
     void showSlot(const QByteArray &slot);
     /// See ComparePage::present().
     void showComparison(const QList<ComparePage::Source> &sources, const QByteArray &left,
-                        const QByteArray &right);
+                        const QByteArray &right, qint64 leftRevision);
     /// Gives the focus to the search field of the table, if the focus is on that page.
     [[nodiscard]] bool focusTableFilter();
     /// Exports what the filter of the table matches, if a filtered table is shown.
@@ -106,8 +109,8 @@ public:
     [[nodiscard]] QWidget *shownTool() const;
     /// Shows a page of another feature, and owns it from the first call on. leavePage() goes back.
     void showPage(QWidget *page);
-    /// Shows a shownTool() again. `folder` is that of the location; empty if it has none.
-    void showTool(QWidget *tool, const QByteArray &folder);
+    /// Shows a shownTool() again, for the key or folder of `location`.
+    void showTool(const Location &location);
     void leavePage() { emit sheetLeft(); }
     void focusValue();
     [[nodiscard]] KeyPage &page() { return *m_page; }
@@ -152,6 +155,10 @@ protected:
 
 private:
     void makeNewKeyPage();
+    [[nodiscard]] HistoryPage &historyPage();
+    void showRestore(const RestoreRequest &request);
+    /// Shows a sheet that writes by itself, and destroys it when that is done.
+    template<class WritingSheet> void showWritingSheet(WritingSheet *sheet);
     [[nodiscard]] DeleteSheet &deleteSheet();
     void show(QWidget *page);
     /// Says what was typed into a form that the user has left. `resume` shows the form again.
@@ -190,8 +197,7 @@ private:
     MessageBar *m_note;
     DeleteSheet *m_delete = nullptr; // these are made when they are needed
     RenameSheet *m_rename = nullptr;
-    KeyHistoryPage *m_history = nullptr;
-    FolderHistoryPage *m_folderHistory = nullptr;
+    HistoryPage *m_history = nullptr;
     FolderPage *m_folder = nullptr;
     ComparePage *m_compare = nullptr;
     BulkRunView *m_run = nullptr;

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keyhistory/restoresheet.h"
+
+#include "core/base/chained.h"
+#include "core/edit/keyspace.h"
+#include "core/edit/stage/stageapply.h"
+#include "core/edit/writebatch.h"
+#include "core/preferences/preferences.h"
+#include "ui/review/reviewpage.h"
+#include "ui/review/stagedreview.h"
+#include "ui/text/errortext.h"
+#include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/workspace/undonote.h"
+#include "ui/workspace/workspace.h"
+#include "ui/workspace/writetarget.h"
+
+#include <QLabel>
+#include <QPushButton>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+/// Puts the first few keys in place of `%1`. Empty if there are no keys.
+QString sentenceWithKeys(const QString &sentence, const QByteArrayList &keys)
+{
+    constexpr qsizetype maxNamed = 5;
+    QStringList names;
+    for (const QByteArray &key : keys.mid(0, maxNamed))
+        names += shortName(key);
+    if (keys.size() > maxNamed)
+        names += RestoreSheet::tr("and %Ln more", nullptr, int(keys.size() - maxNamed));
+    return keys.isEmpty() ? QString() : sentence.arg(names.join(QStringLiteral(", ")));
+}
+
+QString joinedSentences(QStringList sentences)
+{
+    sentences.removeAll(QString());
+    return sentences.join(u'\n');
+}
+
+} // namespace
+
+RestoreSheet::RestoreSheet(KeySpace &keys, WriteTarget &target, const RestoreRequest &request)
+    : EffectSheet(target, QStringLiteral("restore"), Kind::Question)
+    , m_keys(keys)
+    , m_title(tr("%1 in %2", "what is done, the connection").arg(request.title, target.text()))
+    , m_review(new ReviewPage(this))
+    , m_undoNote(new UndoNote(keys, QStringLiteral("restore"), this))
+    , m_stage(addStageButton(QStringLiteral("restore")))
+    , m_planning(request.plan())
+{
+    setWords(m_title, request.isRevert ? tr("Revert") : tr("Restore"));
+    m_review->setTitle(tr("What will be written"));
+    m_review->nothing().setContent(tr("Loading…"), {});
+    m_stage->setEnabled(false);
+    add(m_undoNote);
+    showEffect([this] { return effect(); }, m_review);
+    connect(m_stage, &QPushButton::clicked, this, &RestoreSheet::stageChanges);
+    connect(this, &EffectSheet::confirmed, this,
+            [this] { m_needsChangesPage ? stageChanges() : writeChanges(); });
+    // The revisions of the plan would mean other values.
+    connect(&keys.feed(), &LiveFeed::historyReplaced, this, [this] {
+        if (isVisible())
+            emit cancelled();
+    });
+    m_planning.then(this, [this](Result<RestorePlan> plan) { showPlan(std::move(plan)); });
+}
+
+void RestoreSheet::showPlan(Result<RestorePlan> plan)
+{
+    if (plan)
+        m_plan = std::move(*plan);
+    else
+        m_failure = plan.error().kind == ErrorKind::TooLarge
+                        ? tr("The values have more than 64 MiB. Select fewer changes.")
+                        : tr("The keys could not be read. %1").arg(errorSentence(plan.error()));
+    const StagedChanges changes = m_plan.changes;
+    TransactionRoom room(m_keys.apply().check().limits());
+    m_needsChangesPage = !m_plan.conflicts.isEmpty() || !m_plan.endedLeases.isEmpty() ||
+                         !std::ranges::all_of(changes, [&room](const SharedChange &one) {
+                             return room.add({&one->write, 1});
+                         });
+    if (m_needsChangesPage) {
+        setWritesNothing();
+        setWords(m_title, tr("Continue in Changes"));
+    }
+    m_stage->setVisible(!m_needsChangesPage);
+    m_stage->setEnabled(!changes.isEmpty());
+    m_undoNote->setChanges(m_needsChangesPage ? StagedChanges() : changes);
+    m_review->nothing().setContent(tr("Nothing"), {});
+    m_review->setItems(changes.size(), [this, changes](qsizetype i) {
+        ReviewItem item = StagedReview::item(*changes[i], changes);
+        item.encoding = m_keys.preferences().rules().ruleOf(item.key).encoding;
+        if (changes[i]->isOvertaken)
+            item.alert = tr("A later change collides with this one.");
+        return item;
+    });
+    follow();
+}
+
+EffectSheet::Effect RestoreSheet::effect() const
+{
+    // Not `isChecking`: an early Enter must not confirm what the user has not seen.
+    if (m_planning.isActive() || !m_failure.isEmpty())
+        return {.problem = m_failure.isEmpty() ? tr("Reading the keys…") : m_failure};
+    const bool skipsKeys = !m_plan.unavailable.isEmpty() || !m_plan.locks.isEmpty();
+    const auto deletions = std::ranges::count(m_plan.changes, Write::Wanted::Gone,
+                                              [](const SharedChange &one) { return one->write.wanted; });
+    return {
+        .text = joinedSentences(
+            {sentenceWithKeys(tr("Later changes are kept in %1."), m_plan.merged),
+             m_needsChangesPage ? tr("Nothing is written until you apply it in Changes.") : QString()}),
+        .problem = !m_plan.changes.isEmpty() ? QString()
+                   : skipsKeys               ? tr("There is nothing else to write.")
+                               : tr("There is nothing to write: the keys are like this already."),
+        .danger = !m_needsChangesPage && deletions > WriteTarget::mostWithoutTyping
+                      ? tr("This deletes %1.").arg(keysText(deletions))
+                      : QString(),
+        .warning = joinedSentences(
+            {sentenceWithKeys(tr("A later change collides in %1. You choose what to keep in the next step."),
+                              m_plan.conflicts),
+             sentenceWithKeys(tr("The lease of %1 has ended. You choose a TTL in the next step."),
+                              m_plan.endedLeases),
+             sentenceWithKeys(tr("The lease of %1 at that time is not known, so only the value is restored."),
+                              m_plan.unknownLeases),
+             sentenceWithKeys(tr("Skipped, because the value was compacted: %1."), m_plan.unavailable),
+             sentenceWithKeys(tr("Skipped, because only its holder may write a lock: %1."), m_plan.locks)})};
+}
+
+void RestoreSheet::writeChanges()
+{
+    std::vector<Write> writes;
+    for (const SharedChange &change : std::as_const(m_plan.changes))
+        writes.push_back(change->write);
+    KeyWriter &writer = m_keys.writer();
+    letFinish(writer.outcomeOf(writer.startAll(std::move(writes), consent())), this,
+              [this](const Result<WriteOutcome> &outcome) {
+                  const bool isDone = outcome->kind == WriteOutcome::Kind::Done;
+                  emit reported(isDone ? QString() : PendingText::shortfall(*outcome, m_plan.changes.size()),
+                                isDone);
+              });
+    emit finished();
+}
+
+void RestoreSheet::stageChanges()
+{
+    StagedChanges staged = m_plan.changes;
+    const qint64 leftOut = m_keys.pending().addUnstaged(staged);
+    QByteArrayList skipped;
+    for (qsizetype i = 0; leftOut > 0 && i < m_plan.changes.size(); ++i) {
+        if (const QByteArray &key = m_plan.changes.at(i)->write.key; !changeOf(staged, key))
+            skipped += key;
+    }
+    emit finished();
+    if (leftOut == 0)
+        Workspace::lead(this, ToStage{.api = m_keys.store().api()});
+    emit reported(sentenceWithKeys(tr("Staged %1.").arg(keysText(staged.size())) + u' ' +
+                                       tr("Skipped, because of an unsaved edit or a staged change: %1."),
+                                   skipped),
+                  leftOut == 0);
+}
+
+} // namespace etcdscope
