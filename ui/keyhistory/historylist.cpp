@@ -137,10 +137,20 @@ void HistoryList::setChanges(const std::vector<HistoryModel::Change> &changes)
 
 int HistoryList::selectIds(const RowIds &ids)
 {
+    if (ids.isEmpty())
+        return -1;
+    const qint64 oldest = std::min_element(ids.begin(), ids.end())->first;
+    const qint64 newest = std::max_element(ids.begin(), ids.end())->first;
+    // Comparing revisions is far cheaper than looking up each of 100,000 rows.
+    const auto isWanted = [&ids, oldest, newest, this](int row) {
+        const qint64 revision = m_model->versionAt(row).revision;
+        return (revision <= 0 || (revision >= oldest && revision <= newest)) &&
+               ids.contains(m_model->idOf(row));
+    };
     QItemSelection selection;
-    for (int row = 0; !ids.isEmpty() && row < m_model->rowCount(); ++row) {
+    for (int row = 0, count = m_model->rowCount(); row < count; ++row) {
         const int first = row;
-        while (row < m_model->rowCount() && ids.contains(m_model->idOf(row)))
+        while (row < count && isWanted(row))
             ++row;
         if (row > first)
             selection.select(m_model->index(first, 0),
@@ -185,8 +195,15 @@ void HistoryList::updateSelection()
         }
     }
     // A combined diff is not read again because other rows have come.
-    if (m_selected.size() < 2 || m_selected.size() != countBefore || m_selectedIds != before)
-        showSelection();
+    if (m_selected.size() > 1 && m_selected.size() == countBefore && m_selectedIds == before)
+        return;
+    m_selectedKeys.clear();
+    QSet<QByteArray> seen;
+    for (const int row : m_selected) {
+        if (const QByteArray &key = m_model->versionAt(row).key; !seen.contains(key))
+            m_selectedKeys += *seen.insert(key);
+    }
+    showSelection();
 }
 
 KeyChanges HistoryList::selectedChanges() const

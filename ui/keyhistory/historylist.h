@@ -42,6 +42,8 @@ public:
     /// The rows of the selected changes, newest first and without headings. Of too many, it has
     /// maxSelected + 1.
     [[nodiscard]] const std::vector<int> &selectedRows() const { return m_selected; }
+    /// The keys of selectedRows(), each once.
+    [[nodiscard]] const QByteArrayList &selectedKeys() const { return m_selectedKeys; }
     /// The only selected change, or else -1.
     [[nodiscard]] int chosenRow() const { return m_selected.size() == 1 ? m_selected.front() : -1; }
     /// The selected changes, with the states that are known without asking the store.
@@ -73,6 +75,7 @@ private:
     ValueChangeView *m_view;
     ReviewPage *m_review; // takes the place of m_view for a combined diff
     std::vector<int> m_selected;
+    QByteArrayList m_selectedKeys;              // each command asks for them at every change of a key
     RowIds m_selectedIds;                       // with headings
     std::optional<HistoryModel::RowId> m_topId; // empty while the list shows its newest row
     Call<KeyChanges> m_combining;

@@ -391,15 +391,7 @@ QByteArrayList HistoryPage::selectedKeys(qsizetype limit) const
 {
     if (showsSummary())
         return m_summary->selectedKeys(limit);
-    QByteArrayList keys;
-    QSet<QByteArray> seen;
-    for (const int row : m_changes->list().selectedRows()) {
-        if (m_scope.isKey || keys.size() == limit)
-            break;
-        if (const QByteArray &key = m_changes->list().model().versionAt(row).key; !seen.contains(key))
-            keys += *seen.insert(key);
-    }
-    return keys;
+    return m_scope.isKey ? QByteArrayList() : m_changes->list().selectedKeys().mid(0, limit);
 }
 
 const KeyVersion *HistoryPage::selectedVersion() const
