@@ -113,8 +113,11 @@ void alignLabels(const QWidget &parent)
                 widest = std::max(widest, item->widget()->sizeHint().width());
         }
     }
-    for (QGridLayout *const form : std::as_const(forms))
-        form->setColumnMinimumWidth(0, widest);
+    for (QGridLayout *const form : std::as_const(forms)) {
+        // Setting the same width also requests a layout, and a caller may answer that by aligning again.
+        if (form->columnMinimumWidth(0) != widest)
+            form->setColumnMinimumWidth(0, widest);
+    }
 }
 
 FormLayout::FormLayout(QWidget *parent)

@@ -166,6 +166,28 @@ private slots:
         QTRY_VERIFY(table.columnWidth(1) > table.fontMetrics().horizontalAdvance(number));
     }
 
+    /// The forms of Transfer align their labels at each layout request, and must come to rest.
+    void aligningAgainRequestsNoLayout()
+    {
+        struct Page : QWidget
+        {
+            bool event(QEvent *event) override
+            {
+                requests += event->type() == QEvent::LayoutRequest;
+                return QWidget::event(event);
+            }
+            int requests = 0;
+        } page;
+        (new FormLayout(&page))->addRow(u"&Name"_s, new QLineEdit(&page));
+        page.show();
+        alignLabels(page);
+        QCoreApplication::processEvents();
+        page.requests = 0;
+        alignLabels(page);
+        QCoreApplication::processEvents();
+        QCOMPARE(page.requests, 0);
+    }
+
     void aLabelGoesWithItsField()
     {
         QWidget page;
