@@ -24,7 +24,7 @@ constexpr int turnInterval = 200; // between two questions for leases that are n
 
 constexpr size_t mostOpenQuestions = 24;
 constexpr size_t maxOpenFirstQuestions = 192;
-constexpr size_t maxFirstQuestions = 5'000;
+constexpr size_t maxFirstQuestions = 50'000;
 constexpr qint64 mostKeysAskedAgain = 2'000;
 
 /// Returns whether the key is the lease's first key now.
@@ -295,14 +295,14 @@ void LeaseBoard::listed(std::vector<qint64> ids, qint64 sent)
         if (const auto found = m_known.find(id); found != m_known.end())
             noteGone(found->second);
     }
-    const LinkSpeed link = m_store.linkSpeed();
-    if (std::exchange(m_awaitsFirstList, false) && link.isRemote) {
+    if (std::exchange(m_awaitsFirstList, false)) {
         for (const qint64 id : ids) {
             const KnownLease *const lease = find(id);
             if (lease && isUntimed(*lease) && m_untimed.size() < maxFirstQuestions)
                 m_untimed.push_back(id);
         }
     }
+    const LinkSpeed link = m_store.linkSpeed();
     // The lists take at most a quarter of a slow link.
     constexpr qint64 bytesPerId = 12;
     const int interval = std::max(listInterval, int(4 * link.millisecondsFor(bytesPerId * std::ssize(ids))));

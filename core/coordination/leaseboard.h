@@ -57,7 +57,8 @@ struct KnownLease
 ///
 /// etcd tells the time of one lease in each call. So the board asks often for the leases on screen, and
 /// slowly in turn for the others: 20 times a second at most, after a burst of 40. It asks nothing while
-/// nobody looks. On a remote link, it asks once for the time of up to 5,000 listed leases without that limit.
+/// nobody looks. When the list is opened, it asks once for the time of up to 50,000 leases without that
+/// limit.
 class LeaseBoard final : public QObject, private KeyListener
 {
     Q_OBJECT

@@ -61,6 +61,12 @@ void measureLeases(WorkspaceBench &bench, int count)
         return !rows.empty() && board.find(rows.front().toLongLong())->clock.granted() > 0;
     });
     const double all = bench.waitFor([&] { return board.isListed() && list->model()->rowCount() > count; });
+    const double timed = bench.waitFor([&] {
+        return std::ranges::all_of(board.all(),
+                                   [](const auto &one) { return one.second.clock.granted() > 0; });
+    });
+    calls.clear(); // only the first reading of each lease is exempt from the limits
+    clock.restart();
     list->select("100");
     for (int step = 1; step <= 40; ++step) { // new rows all the time are the worst case
         list->verticalScrollBar()->setValue(step * 20);
@@ -75,6 +81,7 @@ void measureLeases(WorkspaceBench &bench, int count)
     WorkspaceBench::report({{u"bench"_s, u"leases_%1"_s.arg(count)},
                             {u"first_rows_ms"_s, first},
                             {u"all_ms"_s, all},
+                            {u"timed_ms"_s, timed},
                             {u"longest_gap_ms"_s, bench.longestGap()},
                             {u"calls_a_second"_s, total * 1'000.0 / double(clock.elapsed())},
                             {u"most_calls_in_a_second"_s, most}});

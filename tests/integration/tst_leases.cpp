@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/foreachcall.h"
 #include "core/base/steadytime.h"
 #include "core/coordination/leasecontents.h"
 #include "tests/integration/sessionfixture.h"
@@ -50,6 +51,20 @@ private slots:
         QVERIFY(theirs <= before + 2 && theirs >= lease(id).clock.left(steadyNow()) / 1'000);
         m_server.etcdctl({"put", "/a", "no lease"});
         ETCDSCOPE_SOON(lease(id).keyCount == 2 && lease(id).firstKey == "/b");
+    }
+
+    void allListedLeasesGetTheirTimeWithoutBeingOnScreen()
+    {
+        constexpr int count = 1'000; // in turn, these would take minutes
+        const auto idOf = [](size_t i) { return 0x7000 + qint64(i); };
+        board().setListing(false);
+        QVERIFY(awaited(forEachCall(
+            count, 32, this, [&](size_t i) { return withoutValue(board().leases().grant(777, idOf(i))); })));
+        board().setListing(true);
+        const auto isTimed = [](const auto &one) { return one.second.clock.granted() == 777'000; };
+        ETCDSCOPE_SOON(std::ranges::count_if(board().all(), isTimed) == count);
+        QVERIFY(awaited(forEachCall(
+            count, 32, this, [&](size_t i) { return withoutValue(board().leases().revoke(idOf(i))); })));
     }
 
     void anIdCanBeChosenOnce()
