@@ -12,6 +12,16 @@
 
 namespace etcdscope {
 
+namespace {
+
+// Qt hashes an index by adding its row, column and ID. With consecutive IDs, the persistent indexes of a
+// selection in many folders form one run in that hash table, and removing each of them walks the whole run.
+constexpr DirectoryId idScatter = 0x9e37'79b1;
+constexpr DirectoryId idScatterInverse = 0x0e8b'2f51;
+static_assert(DirectoryId(idScatter * idScatterInverse) == 1);
+
+} // namespace
+
 KeyTreeModel::KeyTreeModel(KeyIndex &index, QObject *parent)
     : QAbstractItemModel(parent)
     , m_index(index)
@@ -30,7 +40,8 @@ KeyTreeModel::~KeyTreeModel()
 RowRef KeyTreeModel::rowAt(const QModelIndex &index) const
 {
     Q_ASSERT(!index.isValid() || index.model() == this);
-    return index.isValid() ? RowRef{DirectoryId(index.internalId()), index.row()} : RowRef{rootDirectory, -1};
+    return index.isValid() ? RowRef{DirectoryId(index.internalId()) * idScatterInverse, index.row()}
+                           : RowRef{rootDirectory, -1};
 }
 
 DirectoryId KeyTreeModel::directoryAt(const QModelIndex &index) const
@@ -59,7 +70,7 @@ bool KeyTreeModel::holdsOneDirectory(const QModelIndex &index) const
 
 QModelIndex KeyTreeModel::indexOfRow(RowRef row, int column) const
 {
-    return createIndex(row.row, column, quintptr(row.directory));
+    return createIndex(row.row, column, quintptr(row.directory * idScatter));
 }
 
 QModelIndex KeyTreeModel::indexOfDirectory(DirectoryId directory) const

@@ -108,7 +108,7 @@ void tst_KeyTreeModel::indexOfExposesWhatIsAbove()
     QVERIFY(!model.indexOfDirectory("").isValid());
     QVERIFY(!model.indexOfDirectory("/app").isValid());
     QCOMPARE(model.directoryAt(c), noDirectory);
-    QCOMPARE(model.directoryAt(c.parent()), c.internalId());
+    QCOMPARE(model.directoryAt(c.parent()), model.rowAt(c).directory);
     QCOMPARE(model.directoryAt({}), rootDirectory);
 }
 
