@@ -6,9 +6,10 @@
 #include "core/values/formats/configtext.h"
 #include "core/values/formats/yaml.h"
 
+#include <QMultiHash>
 #include <QRegularExpression>
-#include <QSet>
 
+#include <algorithm>
 #include <unordered_map>
 
 namespace etcdscope {
@@ -16,6 +17,12 @@ namespace etcdscope {
 namespace {
 
 constexpr qsizetype maxFieldProblems = 100;
+
+QByteArray leadingWord(QByteArrayView text)
+{
+    const auto isInWord = [](char c) { return std::isalnum(uchar(c)) != 0 || c == '-' || c == '_'; };
+    return text.first(std::ranges::find_if_not(text, isInWord) - text.begin()).toByteArray();
+}
 
 const Shape *memberOf(const Shape *shape, const std::string &name)
 {
@@ -198,15 +205,22 @@ private:
     void checkAlias(const Datum &alias)
     {
         const QByteArray &text = m_document.text;
-        const QByteArray anchor = '&' + alias.items.front().bytes();
-        for (qsizetype at = 0;
-             !m_anchors.contains(anchor) && (at = text.indexOf(anchor, at)) >= 0 && at < alias.begin;) {
-            at += anchor.size();
-            const bool isWhole = std::isalnum(uchar(text[at])) == 0 && text[at] != '-' && text[at] != '_';
-            if (isWhole && !isInYamlComment(text, at - 1))
-                m_anchors += anchor;
+        // Aliases are checked in the order of the text, so one pass finds all anchors.
+        while ((m_searched = text.indexOf('&', m_searched)) >= 0 && m_searched < alias.begin) {
+            ++m_searched;
+            m_anchors.insert(leadingWord(QByteArrayView(text).sliced(m_searched)), m_searched);
         }
-        if (!m_anchors.contains(anchor))
+        if (m_searched < 0)
+            m_searched = text.size();
+        const QByteArray name = alias.items.front().bytes();
+        const auto [first, last] = m_anchors.equal_range(leadingWord(name));
+        const auto isItsAnchor = [&](qsizetype at) {
+            const QByteArrayView rest = QByteArrayView(text).sliced(at);
+            return at <= alias.begin && rest.startsWith(name) &&
+                   leadingWord(rest.sliced(name.size())).isEmpty() &&
+                   !isInYamlComment(text, at + name.size() - 1);
+        };
+        if (std::none_of(first, last, isItsAnchor))
             addSyntaxError(DecodingProblem::UnknownAlias, alias);
     }
 
@@ -228,7 +242,8 @@ private:
     const bool m_allowsRepeats;
     const bool m_isCommonIni;
     bool m_hasPlaceholder = false; // a "{{ x }}" was found, which YAML parses as a map with a map as its key
-    QSet<QByteArray> m_anchors;
+    QMultiHash<QByteArray, qsizetype> m_anchors; // the offsets behind each "&", by the word that begins there
+    qsizetype m_searched = 0;                    // for anchors
 };
 
 } // namespace

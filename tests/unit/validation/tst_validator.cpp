@@ -69,6 +69,8 @@ const EditCase slips[] = {
     {"/k.xml", nullptr, "<a b}='1'/>", "syntax: invalid XML in line 1"},
     {"/k.yaml", nullptr, "# b: &gone 1\na: *gone\n", "syntax: invalid YAML in line 2"},
     {"/k.yaml", nullptr, "b: [\"x #y\", &here 1]\na: *here\n"},
+    {"/k.yaml", nullptr, "a: &x 1\nb: *x\nc: *late\nd: &late 2\n", "syntax: invalid YAML in line 3"},
+    {"/k.yaml", nullptr, "# &x\na: &x 1\nb: *x\nc: &y 2\nd: [*y, *x]\n"},
     {"/k.yaml", nullptr, "b: &nothing2 1\na: *nothing\n", "syntax: invalid YAML in line 2"},
     {"/k", "[db]\nhost = 'a'\n", "[db]\nhost = 'a\n", "syntax: invalid TOML in line 2"},
     {"/k", "<a><b>1</b></a>", "<a>\n<b>1</c></a>", "syntax: invalid XML in line 2"},
