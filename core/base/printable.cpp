@@ -81,11 +81,17 @@ QString printable(QByteArrayView bytes, std::vector<qsizetype> *places)
     bool afterShown = false; // a combining mark is shown only on a character it was written for
     for (qsizetype i = 0; i < bytes.size();) {
         const char c = bytes[i];
-        if (c > ' ' && c < 0x7f && c != '\\') {
-            notePlace(1);
-            text += QLatin1Char(c);
+        const char *const run = bytes.data() + i;
+        const char *runEnd = run;
+        for (const char *const end = bytes.end();
+             runEnd != end && *runEnd > ' ' && *runEnd < 0x7f && *runEnd != '\\';)
+            ++runEnd;
+        if (const qsizetype plain = runEnd - run; plain > 0) {
+            for (qsizetype k = 0; places && k < plain; ++k)
+                places->push_back(text.size() + k);
+            text += QLatin1String(run, plain);
             afterShown = true;
-            ++i;
+            i += plain;
             continue;
         }
         char32_t codePoint = 0;

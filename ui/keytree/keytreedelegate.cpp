@@ -22,6 +22,7 @@
 #include "ui/workspace/clocktext.h"
 
 #include <QAbstractItemView>
+#include <QApplication>
 #include <QDateTime>
 #include <QHelpEvent>
 #include <QPainter>
@@ -124,7 +125,12 @@ KeyTreeDelegate::KeyTreeDelegate(QObject *parent)
 QSize KeyTreeDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     const int icon = index.column() == KeyTreeModel::NameColumn ? iconWidth : 0;
-    return {icon + QStyledItemDelegate::sizeHint(option, index).width(), listRowHeight(option.fontMetrics)};
+    QStyleOptionViewItem item = option;
+    initStyleOption(&item, index);
+    item.text = withoutFarMiddle(item.text);
+    const QStyle &style = item.widget ? *item.widget->style() : *QApplication::style();
+    const QSize size = style.sizeFromContents(QStyle::CT_ItemViewItem, &item, {}, item.widget);
+    return {icon + size.width(), listRowHeight(option.fontMetrics)};
 }
 
 QString KeyTreeDelegate::shortValue(const QModelIndex &index)
@@ -325,7 +331,7 @@ void KeyTreeDelegate::paintName(QPainter &painter, const QStyleOptionViewItem &i
     const auto *const tree = qobject_cast<const KeyTreeView *>(item.widget);
     const QString before = tree ? tree->namesBefore(index) : QString();
     QString name = before + item.text;
-    int width = metrics.horizontalAdvance(name);
+    int width = metrics.horizontalAdvance(withoutFarMiddle(name));
     const bool isAltered = width > room || mayHaveLookalike(name);
     if (isAltered) {
         name = elideApart(name, tree ? tree->namesOnScreen() : QStringList(), metrics, room);

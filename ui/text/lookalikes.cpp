@@ -23,8 +23,7 @@ QString withLatinTwins(const QString &text)
 
 bool mayHaveLookalike(const QString &name)
 {
-    return std::ranges::any_of(name, [](QChar letter) { return letter.unicode() >= 0x80; }) &&
-           withLatinTwins(name) != name;
+    return name.toUtf8().size() != name.size() && withLatinTwins(name) != name; // the first: it is not ASCII
 }
 
 QString withLookalikesMarked(const QString &name, const QStringList &others)

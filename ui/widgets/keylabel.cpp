@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "ui/widgets/accessibility.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
@@ -63,7 +64,8 @@ void KeyLabel::linkFolders()
 QSize KeyLabel::sizeHint() const
 {
     // A title is drawn in two parts, each of which is rounded up.
-    return {fontMetrics().horizontalAdvance(m_text) + 3 * margin, fontMetrics().height() + margin};
+    return {fontMetrics().horizontalAdvance(withoutFarMiddle(m_text)) + 3 * margin,
+            fontMetrics().height() + margin};
 }
 
 QSize KeyLabel::minimumSizeHint() const
@@ -103,10 +105,10 @@ QList<KeyLabel::PathPart> KeyLabel::pathParts() const
 {
     const QLatin1Char separator(m_separator);
     const QFontMetrics metrics = fontMetrics();
-    const int room =
-        width() - 2 * margin - QFontMetrics(nameFont()).horizontalAdvance(m_text.sliced(nameStart()));
+    const int room = width() - 2 * margin -
+                     QFontMetrics(nameFont()).horizontalAdvance(withoutFarMiddle(m_text.sliced(nameStart())));
     const QString whole = m_text.first(nameStart());
-    const QString shown = metrics.elidedText(whole, Qt::ElideMiddle, std::max(room, 0));
+    const QString shown = metrics.elidedText(withoutFarMiddle(whole), Qt::ElideMiddle, std::max(room, 0));
     const qsizetype ellipsis = std::ranges::mismatch(shown, whole).in1 - shown.begin();
     const qsizetype hiddenFolders = whole.count(separator) - shown.count(separator);
     QList<PathPart> parts;
@@ -156,7 +158,8 @@ void KeyLabel::paintTitle(QPainter &painter, const QRect &place) const
     painter.setFont(nameFont());
     painter.drawText(
         rest, flags,
-        QFontMetrics(nameFont()).elidedText(m_text.sliced(nameStart()), Qt::ElideMiddle, place.width()));
+        QFontMetrics(nameFont())
+            .elidedText(withoutFarMiddle(m_text.sliced(nameStart())), Qt::ElideMiddle, place.width()));
 }
 
 void KeyLabel::mousePressEvent(QMouseEvent *event)
@@ -198,7 +201,7 @@ void KeyLabel::paintEvent(QPaintEvent *)
         paintTitle(painter, place);
     else
         painter.drawText(place, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextSingleLine,
-                         fontMetrics().elidedText(m_text, Qt::ElideMiddle, place.width()));
+                         fontMetrics().elidedText(withoutFarMiddle(m_text), Qt::ElideMiddle, place.width()));
     if (hasFocus()) {
         QStyleOptionFocusRect option;
         option.initFrom(this);

@@ -40,12 +40,21 @@ QString listedName(const QByteArray &key)
     return name.size() <= 400 ? name : name.left(300) + QChar(u'…') + name.right(99);
 }
 
+QString withoutFarMiddle(const QString &text)
+{
+    constexpr qsizetype kept = 400; // at each end
+    if (text.size() <= 2 * kept + 2)
+        return text;
+    const auto boundary = [&text](qsizetype at) { return text[at].isLowSurrogate() ? at - 1 : at; };
+    return text.first(boundary(kept)) + QChar(u'…') + text.sliced(boundary(text.size() - kept));
+}
+
 QString elideApart(const QString &name, const QStringList &others, const QFontMetrics &metrics, int width,
                    Qt::TextElideMode mode)
 {
     if (const QString marked = withLookalikesMarked(name, others); marked != name)
         return elideApart(marked, others, metrics, width, mode);
-    QString cut = metrics.elidedText(name, mode, width);
+    QString cut = metrics.elidedText(withoutFarMiddle(name), mode, width);
     const qsizetype head = firstDifference(name, cut);
     const auto readsSame = [&](const QString &other) {
         return other != name && other.startsWith(cut.left(head)) && other.endsWith(cut.mid(head + 1));
@@ -69,14 +78,15 @@ QString elideApart(const QString &name, const QStringList &others, const QFontMe
 QString fitName(const QStyleOptionViewItem &cell, const QString &name, const QFontMetrics &metrics, int width,
                 Qt::TextElideMode mode)
 {
-    QString cut = metrics.elidedText(name, mode, width);
+    const QString ends = withoutFarMiddle(name);
+    QString cut = metrics.elidedText(ends, mode, width);
     ColumnPolicy *const policy = (cut != name || mayHaveLookalike(name)) && cell.index.isValid()
                                      ? ColumnPolicy::of(*cell.widget)
                                      : nullptr;
     if (!policy)
         return cut;
     if (cut != name)
-        policy->requestRoom(cell.index.column(), metrics.horizontalAdvance(name) + 1 - width);
+        policy->requestRoom(cell.index.column(), metrics.horizontalAdvance(ends) + 1 - width);
     return elideApart(name, policy->textsOnScreen(cell.index.column()), metrics, width, mode);
 }
 

@@ -9,6 +9,10 @@ namespace etcdscope {
 /// A key as the text of a row. Unlike shortName(), it leaves the cutting to fitName(), up to 400 characters.
 [[nodiscard]] QString listedName(const QByteArray &key);
 
+/// Replaces the middle of a very long text, for which no window has room, with an ellipsis. Qt lays out all
+/// of a text before it measures or elides it.
+[[nodiscard]] QString withoutFarMiddle(const QString &text);
+
 /// Cuts `name` to `width` pixels. If the usual cut would read like one of `others`, the result keeps the
 /// places in which the names differ: "/servi…/web-1/…onfig". Letters that only look like those of another
 /// name are marked, see withLookalikesMarked().

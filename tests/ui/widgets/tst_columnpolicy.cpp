@@ -178,6 +178,17 @@ private slots:
         QVERIFY2(painted.endsWith(u"/config/c‹о U+043E›nfig/привет"), qPrintable(painted));
     }
 
+    void veryLongNamesAreCutAsOthersAndStayApart()
+    {
+        const QFontMetrics metrics(QApplication::font());
+        const QString half = u"/a😀"_s.repeated(5'000);
+        const QStringList names{half + u"one"_s + half, half + u"two"_s + half};
+        QVERIFY(withoutFarMiddle(names[0]).size() < 1'000 && withoutFarMiddle(names[0]).isValidUtf16());
+        QCOMPARE(elideApart(names[0], {}, metrics, 300), metrics.elidedText(names[0], Qt::ElideMiddle, 300));
+        QVERIFY(elideApart(names[0], names, metrics, 300).contains(u"one"));
+        QVERIFY(elideApart(names[1], names, metrics, 300).contains(u"two"));
+    }
+
     void twoNamesNeverReadTheSame()
     {
         QStringList names;
