@@ -113,6 +113,10 @@ etcdscope_bench(bench_apps Qt6::Network Qt6::Widgets etcdscope_apps etcdscope_ui
 etcdscope_bench(bench_transfer Qt6::Network Qt6::Widgets etcdscope_ui_transfer)
 etcdscope_bench(bench_objects Qt6::Network Qt6::Widgets etcdscope_objects etcdscope_datadir etcdscope_ui_workspace)
 target_compile_definitions(bench_objects PRIVATE ETCDSCOPE_POD="${CMAKE_CURRENT_SOURCE_DIR}/pod.yaml")
+etcdscope_bench(bench_sweep Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_app etcdscope_ui_window etcdscope_ui_keys
+                etcdscope_testsupport)
+target_compile_definitions(bench_sweep PRIVATE ETCDSCOPE_PROGRAM="$<TARGET_FILE:etcdscope>")
+add_dependencies(bench_sweep etcdscope)
 etcdscope_bench(bench_salvage etcdscope_snapshot)
 # WorkspaceBench has the SessionObservers of a tab. The other workspaces link them already.
 foreach(bench apps changes coordination estimate keeping objects tables time)

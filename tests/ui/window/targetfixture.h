@@ -8,17 +8,21 @@
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
 #include "tests/ui/window/programrun.h"
+#include "ui/keys/commands/keycommandactions.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/keytree/keytreeview.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/question.h"
+#include "ui/workspace/sheet.h"
 #include "ui/workspace/tablocation.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QClipboard>
+#include <QDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -211,6 +215,43 @@ protected:
         if (isThere)
             part<QAbstractButton>(button)->click();
         return isThere;
+    }
+
+    void closeWhatHasOpened() const
+    {
+        while (QWidget *const popup = QApplication::activePopupWidget())
+            popup->close();
+        for (QDialog *const dialog : window().findChildren<QDialog *>())
+            dialog->reject();
+        for (QuestionSheet *const question : window().findChildren<QuestionSheet *>()) {
+            if (question->isVisible())
+                QTest::keyClick(question, Qt::Key_Escape);
+        }
+        for (Sheet *const sheet : window().findChildren<Sheet *>()) {
+            if (sheet->isVisible())
+                emit sheet->cancelled();
+        }
+        window().activateWindow();
+        QVERIFY(soon([this] { return window().isActiveWindow(); }));
+    }
+
+    /// The commands of all pages. Those of the window and the tab have no target.
+    [[nodiscard]] QList<QAction *> pageCommands() const
+    {
+        // These two change how keys are loaded and which table is shown, for all later steps.
+        const QByteArrayList lasting{"keys.readOnDemand", "keys.typedTables"};
+        QList<QAction *> all;
+        for (const Workspace *const page : tab().workspaces())
+            all += window().actions().actionsIn(*page);
+        all.removeIf([&](const QAction *one) { return lasting.contains(ActionRegistry::idOf(one)); });
+        return all;
+    }
+
+    [[nodiscard]] const KeyCommand *keyCommandOf(const QAction *action) const
+    {
+        const auto &items = view().commands().items();
+        const auto item = std::ranges::find(items, action, &KeyCommandActions::Item::action);
+        return item == items.end() ? nullptr : &item->command;
     }
 
     EtcdServer server;

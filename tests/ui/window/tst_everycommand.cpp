@@ -10,10 +10,8 @@
 #include "ui/keys/parts/keypanel.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/keylabel.h"
-#include "ui/workspace/question.h"
 #include "ui/workspace/sheet.h"
 
-#include <QDialog>
 #include <QJsonArray>
 #include <QRegularExpression>
 #include <QSet>
@@ -125,24 +123,6 @@ class TestEveryCommand : public QObject, TargetFixture
         const bool hasLease = click("leasesList", "decoy") && click("leaseKeys", "decoy");
         showPage("access");
         return hasLease && click("accessList", "decoy");
-    }
-
-    void closeWhatHasOpened()
-    {
-        while (QWidget *const popup = QApplication::activePopupWidget())
-            popup->close();
-        for (QDialog *const dialog : window().findChildren<QDialog *>())
-            dialog->reject();
-        for (QuestionSheet *const question : window().findChildren<QuestionSheet *>()) {
-            if (question->isVisible())
-                QTest::keyClick(question, Qt::Key_Escape);
-        }
-        for (Sheet *const sheet : window().findChildren<Sheet *>()) {
-            if (sheet->isVisible())
-                emit sheet->cancelled();
-        }
-        window().activateWindow();
-        QVERIFY(soon([this] { return window().isActiveWindow(); }));
     }
 
     void stageOnly(const QByteArrayList &names)
@@ -280,25 +260,6 @@ class TestEveryCommand : public QObject, TargetFixture
             }
         }
         return false;
-    }
-
-    /// The commands of all pages. Those of the window and the tab have no target.
-    [[nodiscard]] QList<QAction *> pageCommands() const
-    {
-        // These two change how keys are loaded and which table is shown, for all later steps.
-        const QByteArrayList lasting{"keys.readOnDemand", "keys.typedTables"};
-        QList<QAction *> all;
-        for (const Workspace *const page : tab().workspaces())
-            all += window().actions().actionsIn(*page);
-        all.removeIf([&](const QAction *one) { return lasting.contains(ActionRegistry::idOf(one)); });
-        return all;
-    }
-
-    [[nodiscard]] const KeyCommand *keyCommandOf(const QAction *action) const
-    {
-        const auto &items = view().commands().items();
-        const auto item = std::ranges::find(items, action, &KeyCommandActions::Item::action);
-        return item == items.end() ? nullptr : &item->command;
     }
 
     /// Returns whether the command has run. Its shortcut may be one that the page uses itself.
