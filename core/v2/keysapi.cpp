@@ -178,7 +178,6 @@ Result<KeysAnswer> KeysApi::parse(const Response &response)
         answer.node = nodeFromJson(node.toObject());
     if (const QJsonValue previous = object.value(QLatin1String("prevNode")); previous.isObject())
         answer.previous = nodeFromJson(previous.toObject());
-    answer.wasCreated = response.status == 201;
     answer.headers = response.headers;
     return answer;
 }

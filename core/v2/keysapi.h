@@ -32,9 +32,8 @@ enum class Action { Get, Set, Create, Update, CompareAndSwap, Delete, CompareAnd
 struct KeysAnswer
 {
     Action action = Action::Unknown;
-    Node node;                    ///< its key is empty if the server was told to leave it out
+    Node node;
     std::optional<Node> previous; ///< the key before the change
-    bool wasCreated = false;      ///< HTTP 201
     bool isAbsent = false;        ///< there is no such key; of the other fields only `headers` is valid
     Headers headers;
 };
@@ -78,8 +77,7 @@ struct SetOptions
     std::optional<qint64> timeToLive =
         {}; ///< seconds, 0..1'000'000'000; absent = none, which removes an existing one
     bool isDirectory = false;
-    bool refresh = false;   ///< changes only the time to live and does not notify watchers; since etcd 2.3
-    bool wantValues = true; ///< false: sends noValueOnSuccess
+    bool refresh = false; ///< changes only the time to live and does not notify watchers; since etcd 2.3
     int deadline = 10'000;
     bool isAutomatic = false;                      ///< as CallInfo::isAutomatic
     std::shared_ptr<const CallPermit> permit = {}; ///< as CallInfo::permit

@@ -168,7 +168,6 @@ Result<QByteArray> formOf(const SetOptions &options)
         form.add("prevValue", *options.previousValue);
     if (options.previousIndex)
         form.add("prevIndex", *options.previousIndex);
-    form.addIf(!options.wantValues, "noValueOnSuccess");
     return form.taken();
 }
 

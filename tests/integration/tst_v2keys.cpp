@@ -64,7 +64,6 @@ private slots:
     void timeToLive();
     void refreshIsNotSeenByWatchers();
     void inOrderKeys();
-    void withoutValuesInTheAnswer();
     void hiddenKeys();
     void poll();
     void pollOfTheFuture();
@@ -137,11 +136,10 @@ void TestV2Keys::setAndGet()
     const auto created = set("/a/b", {.value = "1"});
     V2_VERIFY_OK(created);
     QCOMPARE(created->action, Action::Set);
-    QVERIFY(created->wasCreated && !created->previous);
+    QVERIFY(!created->previous);
     QVERIFY(created->headers.clusterId != 0 && created->headers.etcdIndex > 0);
     const auto changed = set("/a/b", {.value = "2"});
     QCOMPARE(*changed->previous->value, QByteArray("1"));
-    QVERIFY(!changed->wasCreated);
     // A set replaces the key; an update does not.
     QVERIFY(changed->node.createdIndex > created->node.createdIndex);
     const auto updated = set("/a/b", {.value = "3", .previousExists = true});
@@ -320,7 +318,6 @@ void TestV2Keys::inOrderKeys()
     const auto first = V2ClientFixture::wait(m_fixture->keys->createInOrder("/q", "one"));
     V2_VERIFY_OK(first);
     QCOMPARE(first->action, Action::Create);
-    QVERIFY(first->wasCreated);
     const auto second = V2ClientFixture::wait(m_fixture->keys->createInOrder("/q", "two", 300));
     QCOMPARE(second->node.timeToLive, 300);
     QVERIFY(first->node.key.startsWith("/q/0"));
@@ -329,16 +326,6 @@ void TestV2Keys::inOrderKeys()
     QCOMPARE(first->node.key.mid(3).toLongLong(), first->node.createdIndex);
     const auto list = get("/q", {.sorted = true});
     QCOMPARE(*list->node.nodes[0].value, QByteArray("one"));
-}
-
-void TestV2Keys::withoutValuesInTheAnswer()
-{
-    const auto answer = set("/a", {.value = "v", .wantValues = false});
-    V2_VERIFY_OK(answer);
-    QCOMPARE(answer->action, Action::Set);
-    QVERIFY(answer->node.key.isEmpty());
-    QCOMPARE(*get("/a")->node.value, QByteArray("v"));
-    QCOMPARE(set("/a", {.value = "v", .previousExists = false, .wantValues = false}).error().v2Code, 105);
 }
 
 void TestV2Keys::hiddenKeys()
@@ -470,7 +457,7 @@ void TestV2Keys::historyThatIsGone()
     int underWay = 0;
     for (int i = 0; i < 1'010; ++i) {
         ++underWay;
-        calls.push_back(m_fixture->keys->set("/h", {.value = "v", .wantValues = false, .deadline = 60'000}));
+        calls.push_back(m_fixture->keys->set("/h", {.value = "v", .deadline = 60'000}));
         calls.back().then(this, [&](const auto &) { --underWay; });
     }
     QTRY_COMPARE_WITH_TIMEOUT(underWay, 0, 60'000);

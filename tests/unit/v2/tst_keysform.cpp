@@ -128,7 +128,6 @@ void TestKeysForm::writes_data()
     row("value=v&prevIndex=1", {.value = "v", .previousIndex = 1});
     row("value=v&prevExist=true&prevValue=o&prevIndex=7",
         {.value = "v", .previousExists = true, .previousValue = "o", .previousIndex = 7});
-    row("value=v&noValueOnSuccess=true", {.value = "v", .wantValues = false});
     row("dir=true&prevExist=false", {.previousExists = false, .isDirectory = true});
     row("ttl=5&dir=true&prevExist=true", {.previousExists = true, .timeToLive = 5, .isDirectory = true});
     row("ttl=5&refresh=true&prevExist=true", {.timeToLive = 5, .refresh = true});

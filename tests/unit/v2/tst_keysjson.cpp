@@ -63,7 +63,6 @@ void TestKeysJson::everyAction()
                201);
     QVERIFY(answer.ok());
     QTEST(answer->action, "action");
-    QVERIFY(answer->wasCreated);
     QCOMPARE(answer->node.key, QByteArray("/a"));
     QCOMPARE(*answer->node.value, QByteArray("<v\0", 3));
     QCOMPARE(answer->node.modifiedIndex, 7);
