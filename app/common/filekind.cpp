@@ -49,13 +49,6 @@ bool headMatches(const QByteArray &head, const char *pattern)
     return QString::fromLatin1(head).contains(QRegularExpression(QLatin1String(pattern)));
 }
 
-/// bbolt's magic number is in each of the first two pages. One of them may be damaged.
-bool isBoltFile(const QByteArray &head)
-{
-    return std::ranges::any_of(std::array{0, 4'096, 8'192, 16'384, 32'768, 65'536},
-                               [&head](int page) { return hasBytesAt(head, page + 16, "\xed\xda\x0c\xed"); });
-}
-
 bool isArchiveFile(const QByteArray &head)
 {
     const QString packing = packingOf(head);
@@ -112,7 +105,7 @@ struct FileSignature
 
 /// These are tested on the first raw bytes of a file. The first match wins.
 constexpr std::array fileSignatures{
-    FileSignature{FileKind::Snapshot, isBoltFile},
+    FileSignature{FileKind::Snapshot, [](const QByteArray &head) { return beginsLikeDatabase(head); }},
     FileSignature{FileKind::Snapshot, isArchiveFile}, // a zip or tar may hold a snapshot
     FileSignature{FileKind::WriteAheadLog, isWriteAheadFile},
 };
@@ -155,7 +148,7 @@ bool isMemberDatabase(const QFileInfo &database)
         return false;
     QFile file(database.filePath());
     return database.dir().dirName() == u"snap" ||
-           (file.open(QIODevice::ReadOnly) && isBoltFile(file.read(fileHeadSize)));
+           (file.open(QIODevice::ReadOnly) && beginsLikeDatabase(file.read(fileHeadSize)));
 }
 
 /// If `folder` is a member's "wal" or "snap" folder, returns its parent. Otherwise returns an empty path.

@@ -14,14 +14,6 @@ namespace {
 
 constexpr int keyNotFound = 100;
 
-v2::Request requestOf(const QByteArray &path, int deadline)
-{
-    v2::Request request;
-    request.path = path;
-    request.deadline = deadline;
-    return request;
-}
-
 } // namespace
 
 void EndpointTest::speakV2(const std::optional<Error> &errorOfV3)
@@ -61,7 +53,7 @@ void EndpointTest::authenticateByV2()
         return;
     }
     begin(Stage::Authentication);
-    m_v2Call = m_v2->client()->send(requestOf("/auth/enable", m_settings.callTimeout));
+    m_v2Call = m_v2->client()->send({.path = "/auth/enable", .deadline = m_settings.callTimeout});
     m_v2Call.then(this, [this](const Result<v2::Response> &answer) {
         // Where it is on, only reading shows what the password is worth.
         if (answer &&
@@ -78,8 +70,8 @@ void EndpointTest::readOneByV2()
     if (!decidesLogin)
         begin(Stage::Read);
     const QByteArray prefix = V2Finder::rooted(m_settings.prefixes).value(0, "/");
-    m_v2Call = m_v2->client()->send(
-        requestOf("/keys" + (prefix + "_etcdscope").toPercentEncoding("/"), m_settings.callTimeout));
+    m_v2Call = m_v2->client()->send({.path = "/keys" + (prefix + "_etcdscope").toPercentEncoding("/"),
+                                     .deadline = m_settings.callTimeout});
     m_v2Call.then(this, [this, decidesLogin](const Result<v2::Response> &answer) {
         const bool hasRead = answer || answer.error().v2Code == keyNotFound;
         if (!hasRead && answer.error().kind == ErrorKind::Unauthenticated) {
@@ -104,7 +96,7 @@ void EndpointTest::readOneByV2()
 void EndpointTest::findLeaderByV2()
 {
     constexpr int noLeaderStatus = 503;
-    m_v2Call = m_v2->client()->send(requestOf("/members/leader", m_settings.callTimeout));
+    m_v2Call = m_v2->client()->send({.path = "/members/leader", .deadline = m_settings.callTimeout});
     m_v2Call.then(this, [this](const Result<v2::Response> &answer) {
         if (!answer && answer.error().httpStatus == noLeaderStatus) {
             fail(Stage::Read, Cause::NoLeader, answer.error());

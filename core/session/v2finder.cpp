@@ -16,14 +16,6 @@ constexpr auto membersPath = "/members";
 // not exist.
 constexpr auto keysPath = "/keys/_etcdscope";
 
-v2::Request get(const QByteArray &path, int deadline)
-{
-    v2::Request request;
-    request.path = path;
-    request.deadline = deadline;
-    return request;
-}
-
 /// Whether only a v2 API can have sent the error. A plain 401 may come from a proxy.
 bool isOfV2(const Error &error)
 {
@@ -100,7 +92,7 @@ void V2Finder::stop()
 
 void V2Finder::ask(const QByteArray &path, bool isLast)
 {
-    v2::Request request = get(path, m_settings.callTimeout);
+    v2::Request request{.path = path, .deadline = m_settings.callTimeout};
     request.alsoAnswer = 404; // a missing v2 API is no failure
     m_probe = m_client->send(request);
     m_probe.then(this, [this, isLast](const Result<v2::Response> &answer) { take(answer, isLast); });
