@@ -84,11 +84,11 @@ PastChange uncertainChangeOf(const QByteArray &key, const Entry *now, bool isKno
 }
 
 Call<StagedChanges> changesTowards(KeyStore &store, const std::vector<QByteArray> &keys,
-                                   std::vector<Entry> wanted, LeaseMatch match, Position now)
+                                   std::vector<Entry> wanted, LeaseMatch match)
 {
     using Entries = std::vector<Entry>;
     return chained<StagedChanges>(
-        readKeys(store, keys, now), &store,
+        readKeys(store, keys), &store,
         [&store, match, then = std::make_shared<Entries>(std::move(wanted))](Result<Entries> read) {
             if (!read)
                 return answered<StagedChanges>(read.error());

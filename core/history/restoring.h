@@ -24,12 +24,11 @@ enum class LeaseMatch {
                                            bool isKnownToHaveExisted);
 
 /// Returns the changes that make `keys` as `wanted` has them. Keys that are missing there are deleted. Both
-/// are in byte order. It reads the keys at `now`; invalid = newest.
+/// are in byte order.
 ///
 /// A lease is a difference too, see LeaseMatch. A change names the lease of `wanted`, which may have ended.
 /// The keys of locks are left out: only their holders may write them.
 [[nodiscard]] Call<StagedChanges> changesTowards(KeyStore &store, const std::vector<QByteArray> &keys,
-                                                 std::vector<Entry> wanted, LeaseMatch match,
-                                                 Position now = {});
+                                                 std::vector<Entry> wanted, LeaseMatch match);
 
 } // namespace etcdscope

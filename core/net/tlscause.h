@@ -8,8 +8,6 @@
 
 namespace etcdscope {
 
-struct TlsIdentity;
-
 /// Returns the most important of the errors found in a certificate: the one to fix first.
 [[nodiscard]] TlsCause causeOf(const QList<QSslError> &errors);
 

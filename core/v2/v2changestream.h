@@ -63,7 +63,6 @@ private:
     void pollFinished(Poll *poll, const Result<v2::Response> &response);
     void pollRefused(const Error &error);
     void deliver();
-    void add(const v2::KeysAnswer &event);
     void renew();
     void noteIndex(qint64 index);
     void noteQuiet(const Poll &poll);

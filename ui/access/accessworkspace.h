@@ -13,7 +13,6 @@
 #include <vector>
 
 class QAction;
-class QHideEvent;
 class QLabel;
 class QPushButton;
 class QShowEvent;

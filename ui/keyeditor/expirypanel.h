@@ -20,7 +20,6 @@ class QShowEvent;
 namespace etcdscope {
 
 class FieldNote;
-class KeySpace;
 class MessageBar;
 class Popover;
 class TimeToLiveField;

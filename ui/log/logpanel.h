@@ -13,7 +13,6 @@ class QCheckBox;
 class QPlainTextEdit;
 class QSplitter;
 class QTableView;
-class QToolButton;
 
 namespace etcdscope {
 

@@ -4,8 +4,6 @@
 #include <QList>
 #include <QWidget>
 
-class QMenu;
-
 namespace etcdscope {
 
 class ActionRegistry;

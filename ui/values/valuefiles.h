@@ -62,7 +62,6 @@ signals:
     void fileLoaded(const QString &path);
 
 private:
-    void start();
     void loaded(const QString &path, const FileWork &work);
     void showProgress();
     void fail(const QString &text);

@@ -8,7 +8,6 @@
 
 class QButtonGroup;
 class QIcon;
-class QToolButton;
 class QVBoxLayout;
 
 namespace etcdscope {
