@@ -193,8 +193,12 @@ private slots:
     void outOfReachIsNotDown()
     {
         EtcdCluster cluster;
+        QSet<QString> addresses; // a free port can come twice, which would be a finding of its own
+        while (addresses.size() < 3)
+            addresses += deafAddress();
         for (const int member : {0, 1, 2})
-            cluster.addArguments(member, {u"--advertise-client-urls=http://"_s + deafAddress()});
+            cluster.addArguments(member,
+                                 {u"--advertise-client-urls=http://"_s + addresses.values().at(member)});
         QVERIFY(cluster.start());
         open(settingsAt(cluster.at(0).port()));
         ETCDSCOPE_SOON(std::ranges::count(state().members, MemberState::Reach::Hidden, &MemberState::reach) ==
