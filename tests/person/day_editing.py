@@ -256,7 +256,10 @@ def restore_what_somebody_overwrote(me):
     me.clicks("Restore This Version…")
     me.sees("What will be written")
     me.clicks("Restore", "button")
-    me.expects("port", "8080")
+    me.expects_on_server("port", "8080")
+    me.sees("Versions: 3 in the cluster")
+    me.presses("Escape")
+    me.sees_value("8080")
 
 
 def select_all_while_the_menu_bar_has_the_keyboard(me):
