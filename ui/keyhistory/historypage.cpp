@@ -26,8 +26,8 @@
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
+#include <QBoxLayout>
 #include <QButtonGroup>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
@@ -67,13 +67,9 @@ HistoryPage::HistoryPage(Link &link, OpenKey &key, const SummaryView::Sources &s
     setObjectName(QStringLiteral("historyPage"));
     m_message->setObjectName(QStringLiteral("sinceMessage"));
     addListActions(actions);
-    QWidget *const content = newPane({.header = makeChoiceRow(),
-                                      .facts = m_search,
-                                      .content = m_changes,
-                                      .empty = m_summary,
-                                      .notes = {m_message}},
-                                     this);
-    framePage(*this, {.header = makeHeader(actions), .content = content});
+    QWidget *const content =
+        newPane({.facts = m_search, .content = m_changes, .empty = m_summary, .notes = {m_message}}, this);
+    framePage(*this, {.header = makeHeader(actions), .facts = makeChoiceRows(), .content = content});
     orderTabsByLayout(*this);
     connectChoices();
     connectViews();
@@ -102,22 +98,47 @@ FrameRow *HistoryPage::makeHeader(const CommandPlaces &actions)
     return header;
 }
 
-FrameRow *HistoryPage::makeChoiceRow()
+QWidget *HistoryPage::makeChoiceRows()
 {
-    auto *const row = new FrameRow(FrameRow::Kind::Head, this);
-    row->setMinimumWidth(1); // the row of a hidden page must not widen the window
+    auto *const span = new FrameRow(FrameRow::Kind::Head, this);
     for (BaselineChooser *const field : {m_from, m_to}) {
-        QLabel *const label = plainLabel(field == m_from ? tr("From") : tr("to"), row);
+        QLabel *const label = plainLabel(field == m_from ? tr("From") : tr("to"), span);
         label->setBuddy(field);
-        for (QWidget *const part : QList<QWidget *>{label, field}) {
-            row->parts().addWidget(part);
-            part->setVisible(m_link.keys().store().features().history);
-        }
+        span->parts().addWidget(label);
+        span->parts().addWidget(field);
     }
-    row->parts().addWidget(&m_search->field(), 1);
-    row->parts().addLayout(newSegments(
+    span->parts().addStretch();
+    auto *const search = new FrameRow(FrameRow::Kind::Head, this);
+    search->parts().addWidget(&m_search->field(), 1);
+    search->parts().addLayout(newSegments(
         *m_views, {{tr("Each Change"), "historyEachChange"}, {tr("Summary"), "historySummary"}}, this));
-    return row;
+    auto *const rows = new QWidget(this);
+    rows->setMinimumWidth(1); // the rows of a hidden page must not widen the window
+    m_choiceRows = new QBoxLayout(QBoxLayout::LeftToRight, rows);
+    m_choiceRows->setContentsMargins({});
+    m_choiceRows->setSpacing(0);
+    m_choiceRows->addWidget(span);
+    m_choiceRows->addWidget(search, 1);
+    span->setVisible(m_link.keys().store().features().history);
+    return rows;
+}
+
+/// Puts the search below From and To if it has no room beside them.
+void HistoryPage::arrangeChoiceRows()
+{
+    const QLineEdit &field = m_search->field();
+    const QMargins margins = field.textMargins();
+    constexpr int frames = 44; // of the field and its row
+    int needed = m_choiceRows->itemAt(0)->sizeHint().width() + margins.left() + margins.right() + frames +
+                 field.fontMetrics().horizontalAdvance(field.placeholderText());
+    for (const QAbstractButton *const button : m_views->buttons())
+        needed += button->isHidden() ? 0 : button->sizeHint().width();
+    m_choiceRows->setDirection(needed > width() ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+}
+
+void HistoryPage::resizeEvent(QResizeEvent *)
+{
+    arrangeChoiceRows();
 }
 
 void HistoryPage::addListActions(const CommandPlaces &actions)
@@ -260,6 +281,7 @@ void HistoryPage::open(const Choices &choices)
     m_copy->setEnabled(m_scope.isKey);
     for (QAbstractButton *const button : m_views->buttons())
         button->setVisible(m_link.keys().store().features().history && !m_scope.isKey);
+    arrangeChoiceRows();
     m_from->choose(choices.from);
     m_to->choose(choices.to);
     m_search->setQuery(choices.query);

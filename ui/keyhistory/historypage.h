@@ -13,6 +13,7 @@
 #include <vector>
 
 class QAction;
+class QBoxLayout;
 class QButtonGroup;
 class QKeyEvent;
 class QPushButton;
@@ -75,6 +76,9 @@ signals:
 protected:
     void keyPressEvent(QKeyEvent *event) override;
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
     /// What the user has chosen in the History of one scope.
     struct Choices
@@ -89,7 +93,8 @@ private:
     };
 
     [[nodiscard]] FrameRow *makeHeader(const CommandPlaces &actions);
-    [[nodiscard]] FrameRow *makeChoiceRow();
+    [[nodiscard]] QWidget *makeChoiceRows();
+    void arrangeChoiceRows();
     void connectChoices();
     void connectViews();
     void addListActions(const CommandPlaces &actions);
@@ -116,6 +121,7 @@ private:
     QPushButton *m_allKeys;
     FactsLabel *m_facts;
     QWidget *m_more = nullptr;
+    QBoxLayout *m_choiceRows = nullptr;
     BaselineChooser *m_from;
     BaselineChooser *m_to;
     HistorySearchBar *m_search;

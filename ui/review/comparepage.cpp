@@ -154,12 +154,6 @@ QLayout *ComparePage::build(Side &side, const QString &name, const QStringList &
     };
     add(side.source = new QComboBox(this), "Cluster", words[0]);
     add(side.revision = new QLineEdit(this), "Revision", words[3]);
-    auto *const place = new QHBoxLayout;
-    for (QWidget *const part : QList<QWidget *>{side.source, side.revision}) {
-        column->removeWidget(part);
-        place->addWidget(part, 1);
-    }
-    column->addLayout(place);
     side.revision->setPlaceholderText(tr("Revision: latest"));
     side.revision->setToolTip(plainToolTip(revisionFieldHint()));
     add(side.key = new QLineEdit(this), "Key", words[1]);
