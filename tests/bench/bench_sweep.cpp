@@ -231,6 +231,7 @@ private:
             return;
         keys().pending().discardStaged([](const StagedChange &) { return true; });
         std::vector<Write> writes;
+        writes.reserve(size_t(wanted));
         for (qint64 i = 0; i < wanted; ++i)
             writes.push_back(Write::create(m_puts[size_t(i)].key + "-new", m_puts[size_t(i)].value));
         if (!writes.empty())
