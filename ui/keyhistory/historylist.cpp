@@ -13,6 +13,7 @@
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/headersort.h"
 #include "ui/widgets/namefit.h"
 #include "ui/widgets/noteline.h"
@@ -79,6 +80,7 @@ HistoryList::HistoryList(KeySpace &keys, QWidget *parent)
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_table->addAction(columns.menu().menuAction());
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // to fit a small screen
+    m_table->setMinimumHeight(2 * listRowHeight(fontMetrics())); // or the note would cover it there
     setChildrenCollapsible(false);
     addWidget(newPane({.content = m_table, .notes = {m_note}}, this));
     addWidget(newPane({.content = m_view, .empty = m_review, .notes = {m_cause}}, this));
