@@ -23,7 +23,8 @@ QString withLatinTwins(const QString &text)
 
 bool mayHaveLookalike(const QString &name)
 {
-    return name.toUtf8().size() != name.size() && withLatinTwins(name) != name; // the first: it is not ASCII
+    const bool isAscii = name.toUtf8().size() == name.size();
+    return !isAscii && withLatinTwins(name) != name;
 }
 
 QString withLookalikesMarked(const QString &name, const QStringList &others)
