@@ -304,6 +304,9 @@ private slots:
         ctl("put /k 3");
         QVERIFY(w->confirm("restore") && w->says("keptNote", "Nothing was written"));
         QCOMPARE(all(), "/k 3");
+
+        QVERIFY(selectRevisions({4}) && w->click("historyRevert") && w->confirm("restore"));
+        ETCDSCOPE_SOON(all() == "/k 2" && !w->part("keptNote"));
     }
 
     void aCompactedValueIsNamed()

@@ -434,6 +434,9 @@ template<class WritingSheet> void KeyPanel::showWritingSheet(WritingSheet *sheet
     connect(sheet, &Sheet::cancelled, sheet, &QObject::deleteLater);
     connect(sheet, &WritingSheet::finished, this, &KeyPanel::leaveSheet);
     connect(sheet, &WritingSheet::reported, this, [this, sheet](const QString &text, bool isComplete) {
+        if (!m_shortfall.isEmpty() && m_kept->text() == m_shortfall) // it would seem to be about this write
+            m_kept->dismiss();
+        m_shortfall = isComplete ? QString() : text;
         if (!text.isEmpty())
             isComplete ? emit noted(text) : m_kept->showMessage(Severity::Warning, text);
         sheet->deleteLater();

@@ -190,6 +190,7 @@ private:
     QStackedWidget *m_stack;
     SheetLayer *m_layer;
     QPointer<QWidget> m_focusBelowSheet;
+    QString m_shortfall; // what the last sheet has not written; m_kept also shows other warnings
     EmptyView *m_empty;
     KeyPage *m_page;
     NewKeyPage *m_newKey = nullptr; // made when it is needed
