@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/clipboard/keycopier.h"
 
-#include "core/base/background.h"
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/base/utf8.h"
@@ -27,6 +26,7 @@
 #include <QJsonDocument>
 #include <QMimeData>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -54,6 +54,19 @@ QString jsonValue(const QByteArray &value)
     if (isText(value))
         return jsonString(wholeText(value));
     return QStringLiteral("{\"base64\": \"%1\"}").arg(QString::fromLatin1(value.toBase64()));
+}
+
+QString textOrHex(const QByteArray &value)
+{
+    return isText(value) ? wholeText(value) : hexText(value);
+}
+
+template<class Line> QString linesOf(const std::vector<Entry> &entries, const Line &line)
+{
+    QStringList lines;
+    for (const Entry &entry : entries)
+        lines += line(entry);
+    return lines.join(u'\n');
 }
 
 } // namespace
@@ -94,6 +107,7 @@ QString KeyCopier::namesNote(const QByteArrayList &keys)
 
 void KeyCopier::copyKeys(const QByteArrayList &keys)
 {
+    cancel();
     auto *const data = new QMimeData;
     setNames(*data, keys);
     QGuiApplication::clipboard()->setMimeData(data);
@@ -102,59 +116,61 @@ void KeyCopier::copyKeys(const QByteArrayList &keys)
 
 void KeyCopier::copyGet(const QByteArrayList &keys)
 {
-    copyCommands(keys, [access = etcdctlAccess(m_session, chosenShell())](const QByteArray &key) {
-        return etcdctlGet(key, access);
-    });
+    copyCommands(keys, etcdctlGet);
 }
 
 void KeyCopier::copyRemove(const QByteArrayList &keys)
 {
-    copyCommands(keys, [access = etcdctlAccess(m_session, chosenShell())](const QByteArray &key) {
-        return etcdctlRemove(key, access);
-    });
+    copyCommands(keys, etcdctlRemove);
 }
 
-void KeyCopier::copyCommands(const QByteArrayList &keys, const Command &command)
+void KeyCopier::copyCommands(const QByteArrayList &keys,
+                             std::optional<QString> (*command)(QByteArrayView, const EtcdctlAccess &))
 {
-    m_exit = {};
+    cancel();
+    const EtcdctlAccess access = etcdctlAccess(m_session, chosenShell());
+    std::vector<Entry> entries;
+    for (const QByteArray &key : keys)
+        entries.push_back({.key = key});
+    const auto commandOf = [&](const Entry &entry) { return command(entry.key, access); };
+    put(commandsOf(entries, commandOf, access), {});
+}
+
+KeyCopier::Copied KeyCopier::commandsOf(const std::vector<Entry> &entries, const Command &command,
+                                        const std::optional<EtcdctlAccess> &access)
+{
     QStringList lines;
-    for (const QByteArray &key : keys) {
-        const auto line = command(key);
-        if (!line) {
-            emit noted(tr("Nothing was copied: commands cannot contain NUL bytes"));
-            return;
-        }
+    for (const Entry &entry : entries) {
+        const auto line = command(entry);
+        if (!line)
+            return {std::nullopt, tr("Nothing was copied: commands cannot contain NUL bytes")};
         lines += *line;
     }
-    put({etcdctlCommands(lines, etcdctlAccess(m_session, chosenShell()))},
-        lines.size() == 1 ? tr("Command copied") : tr("%n command(s) copied", nullptr, int(lines.size())));
+    return {access ? etcdctlCommands(lines, *access) : lines.join(u'\n'),
+            lines.size() == 1 ? tr("Command copied")
+                              : tr("%n command(s) copied", nullptr, int(lines.size()))};
 }
 
 void KeyCopier::copyPut(const QByteArrayList &keys)
 {
-    withEntries(keys, [this](const std::vector<Entry> &entries) {
-        const EtcdctlAccess access = etcdctlAccess(m_session, chosenShell());
-        QStringList lines;
-        QString note;
-        for (const Entry &entry : entries) {
-            const auto line = etcdctlPut(entry.key, entry.value, entry.lease.stored(), access);
-            if (!line) {
-                emit noted(tr("Nothing was copied: commands cannot contain NUL bytes"));
-                return;
-            }
-            lines += *line;
-            if (entry.lease != 0)
-                note = tr("Command copied, with the lease of the key");
-        }
-        if (note.isEmpty())
-            note = lines.size() == 1 ? tr("Command copied")
-                                     : tr("%n command(s) copied", nullptr, int(lines.size()));
-        put({etcdctlCommands(lines, access)}, note);
+    const EtcdctlAccess access = etcdctlAccess(m_session, chosenShell());
+    readAndCopy(keys, [access](const std::vector<Entry> &entries, const QString &) {
+        const auto commandOf = [&access](const Entry &entry) {
+            return etcdctlPut(entry.key, entry.value, entry.lease.stored(), access);
+        };
+        Copied copied = commandsOf(entries, commandOf, access);
+        if (copied.text && std::ranges::any_of(entries, [](const Entry &entry) { return entry.lease != 0; }))
+            copied.note = tr("Command copied, with the lease of the key");
+        return copied;
     });
 }
 
-void KeyCopier::putValue(const QByteArray &value, const QString &remark)
+KeyCopier::Copied KeyCopier::valuesOf(const std::vector<Entry> &entries, const QString &origin)
 {
+    const QString text = linesOf(entries, [](const Entry &entry) { return textOrHex(entry.value); });
+    if (entries.size() > 1)
+        return {text, tr("%n value(s) copied", nullptr, int(entries.size()))};
+    const QByteArray &value = entries.front().value;
     const QString size = formatExactSize(value.size());
     QString note = isText(value) ? tr("Value copied, %1").arg(size)
                                  : tr("Binary value copied as hexadecimal, %1").arg(size);
@@ -162,91 +178,62 @@ void KeyCopier::putValue(const QByteArray &value, const QString &remark)
     if (isText(value) && value.count('\n') > value.count("\r\n"))
         note = tr("Value copied, %1. Other programs get CRLF line endings.").arg(size);
 #endif
-    if (!remark.isEmpty())
-        note += QStringLiteral(" · ") + remark;
-    const QString text = isText(value) ? wholeText(value) : hexText(value);
-    emit noted(etcdscope::copyValues(text, std::exchange(m_exit, {}), note,
-                                     text.toUtf8() == value ? QByteArray() : value));
+    if (!origin.isEmpty())
+        note += QStringLiteral(" · ") + origin;
+    return {text, note, text.toUtf8() == value ? QByteArray() : value};
 }
 
 void KeyCopier::copyUnsavedValue(const QByteArray &key, const QByteArray &value)
 {
-    m_reading.cancel();
-    m_read = {Entry{key, value}};
-    m_use = [this](const std::vector<Entry> &entries) {
-        putValue(entries.front().value, tr("with your unsaved changes"));
-    };
-    countSecrets();
+    cancel();
+    copyEntries({Entry{key, value}}, tr("with your unsaved changes"), valuesOf);
 }
 
 void KeyCopier::copyValues(const QByteArrayList &keys)
 {
-    withEntries(keys, [this](const std::vector<Entry> &entries) {
-        if (entries.size() == 1)
-            return putValue(entries.front().value, m_origin);
-        QStringList lines;
-        for (const Entry &entry : entries)
-            lines += isText(entry.value) ? wholeText(entry.value) : hexText(entry.value);
-        put(lines, tr("%n value(s) copied", nullptr, int(lines.size())));
-    });
+    readAndCopy(keys, valuesOf);
 }
 
 void KeyCopier::copyJson(const QByteArrayList &keys)
 {
-    withEntries(keys, [this](const std::vector<Entry> &entries) {
+    readAndCopy(keys, [](const std::vector<Entry> &entries, const QString &) -> Copied {
         QStringList members;
         for (const Entry &entry : entries)
             members += QLatin1String("  ") + jsonString(printable(entry.key)) + QLatin1String(": ") +
                        jsonValue(entry.value);
-        put({QLatin1String("{\n") + members.join(QLatin1String(",\n")) + QLatin1String("\n}")},
-            tr("%n key(s) copied as JSON", nullptr, int(members.size())));
+        return {QString(QLatin1String("{\n") + members.join(QLatin1String(",\n")) + QLatin1String("\n}")),
+                tr("%n key(s) copied as JSON", nullptr, int(members.size()))};
     });
 }
 
 void KeyCopier::copyYaml(const QByteArrayList &keys)
 {
-    withEntries(keys, [this](const std::vector<Entry> &entries) {
-        inBackground(
-            this,
-            [entries, rules = m_link.keys().preferences().rules()] {
-                QByteArray text;
-                for (const Entry &entry : entries) {
-                    text += yamlMember(printable(entry.key).toUtf8(),
-                                       decodeValue(entry.value, rules.ruleOf(entry.key).encoding));
-                    if (text.size() >= 32 * 1024 * 1024)
-                        return QString();
-                }
-                return QString::fromUtf8(text);
-            },
-            [this, count = int(entries.size())](const QString &text) {
-                if (text.isEmpty())
-                    return emit noted(tr("Nothing was copied: the text exceeds 32 MiB"));
-                put({text}, tr("%n key(s) copied as YAML", nullptr, count));
-            });
+    const auto rules = m_link.keys().preferences().rules();
+    readAndCopy(keys, [rules](const std::vector<Entry> &entries, const QString &) -> Copied {
+        QByteArray text;
+        for (const Entry &entry : entries) {
+            text += yamlMember(printable(entry.key).toUtf8(),
+                               decodeValue(entry.value, rules.ruleOf(entry.key).encoding));
+            if (text.size() >= 32 * 1024 * 1024)
+                return {std::nullopt, tr("Nothing was copied: the text exceeds 32 MiB")};
+        }
+        return {QString::fromUtf8(text), tr("%n key(s) copied as YAML", nullptr, int(entries.size()))};
     });
 }
 
 void KeyCopier::copyManifests(const QByteArrayList &keys)
 {
-    withEntries(keys, [this](const std::vector<Entry> &entries) {
-        inBackground(
-            this,
-            [entries, secret = m_link.keys().preferences().rules().encryptionKeys()] {
-                return CopiedManifests::of(entries, secret.get());
-            },
-            [this](const CopiedManifests &copied) {
-                if (copied.text.isEmpty())
-                    return emit noted(copied.note);
-                put({copied.text}, copied.note);
-            });
+    const auto secret = m_link.keys().preferences().rules().encryptionKeys();
+    readAndCopy(keys, [secret](const std::vector<Entry> &entries, const QString &) -> Copied {
+        const CopiedManifests copied = CopiedManifests::of(entries, secret.get());
+        return {copied.text.isEmpty() ? std::nullopt : std::optional(copied.text), copied.note};
     });
 }
 
 void KeyCopier::copyCurl(const QByteArrayList &keys)
 {
-    copyPuts(keys, [this](const Entry &entry, Api api) {
-        return curlPut(entry, api, apiUrl(m_session, m_link), etcdctlAccess(m_session, chosenShell()));
-    });
+    copyPuts(keys, [url = apiUrl(m_session, m_link), access = etcdctlAccess(m_session, chosenShell())](
+                       const Entry &entry, Api api) { return curlPut(entry, api, url, access); });
 }
 
 void KeyCopier::copyGo(const QByteArrayList &keys)
@@ -261,89 +248,86 @@ void KeyCopier::copyPython(const QByteArrayList &keys)
 
 void KeyCopier::copyPuts(const QByteArrayList &keys, const std::function<QString(const Entry &, Api)> &source)
 {
-    withEntries(keys, [this, source](const std::vector<Entry> &entries) {
-        QStringList lines;
-        for (const Entry &entry : entries)
-            lines += source(entry, m_store.api());
-        put(lines, tr("%n command(s) copied", nullptr, int(lines.size())));
+    readAndCopy(keys, [source, api = m_store.api()](const std::vector<Entry> &entries, const QString &) {
+        return commandsOf(entries, [&](const Entry &entry) { return source(entry, api); });
     });
 }
 
 void KeyCopier::copyHex(const QByteArrayList &keys)
 {
-    withEntries(keys, [this](const std::vector<Entry> &entries) {
-        QStringList lines;
-        for (const Entry &entry : entries)
-            lines += hexText(entry.value);
-        put(lines, tr("%n value(s) copied as hexadecimal", nullptr, int(lines.size())));
+    readAndCopy(keys, [](const std::vector<Entry> &entries, const QString &) -> Copied {
+        return {linesOf(entries, [](const Entry &entry) { return hexText(entry.value); }),
+                tr("%n value(s) copied as hexadecimal", nullptr, int(entries.size()))};
     });
 }
 
 void KeyCopier::copyBase64(const QByteArrayList &keys)
 {
-    withEntries(keys, [this](const std::vector<Entry> &entries) {
-        QStringList lines;
-        for (const Entry &entry : entries)
-            lines += QString::fromLatin1(entry.value.toBase64());
-        put(lines, tr("%n value(s) copied as Base64", nullptr, int(lines.size())));
+    readAndCopy(keys, [](const std::vector<Entry> &entries, const QString &) -> Copied {
+        return {
+            linesOf(entries, [](const Entry &entry) { return QString::fromLatin1(entry.value.toBase64()); }),
+            tr("%n value(s) copied as Base64", nullptr, int(entries.size()))};
     });
 }
 
 void KeyCopier::copyRevisions(const QByteArrayList &keys)
 {
-    withEntries(keys, [this](const std::vector<Entry> &entries) {
-        QStringList lines;
-        for (const Entry &entry : entries)
-            lines += QString::number(entry.modRevision);
-        m_exit = {}; // no value leaves
-        const QString one = m_store.features().history ? tr("Revision copied: %1") : tr("Index copied: %1");
-        put(lines, lines.size() == 1 ? one.arg(lines.first())
-                                     : tr("%1 numbers copied").arg(formatNumber(lines.size())));
+    const QString one = m_store.features().history ? tr("Revision copied: %1") : tr("Index copied: %1");
+    readAndCopy(keys, [one](const std::vector<Entry> &entries, const QString &) -> Copied {
+        const QString text =
+            linesOf(entries, [](const Entry &entry) { return QString::number(entry.modRevision); });
+        return {.text = text,
+                .note = entries.size() == 1
+                            ? one.arg(text)
+                            : tr("%1 numbers copied").arg(formatNumber(qint64(entries.size()))),
+                .hasValues = false};
     });
 }
 
-void KeyCopier::withEntries(const QByteArrayList &keys, const Use &use)
+void KeyCopier::readAndCopy(const QByteArrayList &keys, const Format &format)
 {
-    m_exit = {};
-    m_use = use;
-    m_counting.cancel();
+    cancel();
     m_reading = m_readVersions();
     const bool isPast = m_reading.isActive();
     if (!isPast)
         m_reading = readKeys(m_store, {keys.begin(), keys.end()}, {}, DeniedKeys::Fail);
-    m_reading.then(this, [this, isPast](Result<std::vector<Entry>> entries) {
+    m_reading.then(this, [this, isPast, format](Result<std::vector<Entry>> entries) {
         if (!entries && entries.error().kind == ErrorKind::Compacted)
             return emit noted(tr("Nothing was copied: the value of this version is unavailable"));
         if (!entries)
             return emit noted(tr("Nothing was copied. %1").arg(errorSentence(entries.error())));
         if (entries->empty())
             return emit noted(tr("Nothing was copied: the key no longer exists"));
-        m_read = std::move(*entries);
-        const qint64 revision = m_read.front().modRevision;
-        m_origin = isPast && revision > 0 ? positionText(m_store.features(), revision) : QString();
-        countSecrets();
+        const qint64 revision = entries->front().modRevision;
+        copyEntries(std::move(*entries),
+                    isPast && revision > 0 ? positionText(m_store.features(), revision) : QString(), format);
     });
 }
 
-void KeyCopier::countSecrets()
+void KeyCopier::copyEntries(std::vector<Entry> entries, const QString &origin, const Format &format)
 {
-    m_counting = onWorker(
+    m_formatting = onWorker(
         this,
-        [entries = m_read, rules = m_link.keys().preferences().rules()] {
+        [entries = std::move(entries), origin, format, rules = m_link.keys().preferences().rules()] {
+            const Copied copied = format(entries, origin);
             ValueExit exit;
-            for (const Entry &entry : entries)
-                exit.countIfSecret(entry.value, rules.ruleOf(entry.key).encoding);
-            return exit;
+            for (size_t i = 0; copied.text && copied.hasValues && i < entries.size(); ++i)
+                exit.countIfSecret(entries[i].value, rules.ruleOf(entries[i].key).encoding);
+            return std::pair(copied, exit);
         },
-        [this](const ValueExit &exit) {
-            m_exit = exit;
-            m_use(std::exchange(m_read, {}));
-        });
+        [this](const std::pair<Copied, ValueExit> &result) { put(result.first, result.second); });
 }
 
-void KeyCopier::put(const QStringList &lines, const QString &note)
+void KeyCopier::put(const Copied &copied, const ValueExit &exit)
 {
-    emit noted(etcdscope::copyValues(lines.join(QLatin1Char('\n')), std::exchange(m_exit, {}), note));
+    emit noted(copied.text ? etcdscope::copyValues(*copied.text, exit, copied.note, copied.bytes)
+                           : copied.note);
+}
+
+void KeyCopier::cancel()
+{
+    m_reading.cancel();
+    m_formatting.cancel();
 }
 
 } // namespace etcdscope

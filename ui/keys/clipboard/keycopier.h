@@ -70,27 +70,38 @@ signals:
     void noted(const QString &text);
 
 private:
-    using Use = std::function<void(const std::vector<Entry> &entries)>;
-    using Command = std::function<std::optional<QString>(const QByteArray &key)>;
+    struct Copied
+    {
+        std::optional<QString> text; ///< none = nothing is copied, and the note says why
+        QString note;
+        QByteArray bytes = {}; ///< null = the text is exact
+        bool hasValues = true;
+    };
+    /// Runs on a worker. `origin` names the version if a past one is copied, or says that a value is unsaved.
+    using Format = std::function<Copied(const std::vector<Entry> &entries, const QString &origin)>;
+    using Command = std::function<std::optional<QString>(const Entry &entry)>;
+
+    [[nodiscard]] static Copied valuesOf(const std::vector<Entry> &entries, const QString &origin);
+    /// Returns one command for each entry. `access` is set for commands of etcdctl.
+    [[nodiscard]] static Copied commandsOf(const std::vector<Entry> &entries, const Command &command,
+                                           const std::optional<EtcdctlAccess> &access = {});
 
     /// Keys that no longer exist are left out.
-    void withEntries(const QByteArrayList &keys, const Use &use);
-    void putValue(const QByteArray &value, const QString &remark = {});
-    void countSecrets();
+    void readAndCopy(const QByteArrayList &keys, const Format &format);
+    void copyEntries(std::vector<Entry> entries, const QString &origin, const Format &format);
+    void copyCommands(const QByteArrayList &keys,
+                      std::optional<QString> (*command)(QByteArrayView, const EtcdctlAccess &));
     void copyPuts(const QByteArrayList &keys, const std::function<QString(const Entry &, Api)> &source);
-    void copyCommands(const QByteArrayList &keys, const Command &command);
-    void put(const QStringList &lines, const QString &note);
+    void put(const Copied &copied, const ValueExit &exit);
+    /// A copy that is under way must not replace a later one.
+    void cancel();
 
     KeyStore &m_store;
     const Session &m_session;
     Link &m_link;
     const VersionReader m_readVersions;
     Call<std::vector<Entry>> m_reading;
-    Call<void> m_counting;
-    QString m_origin; // names the version, if one past version is copied
-    std::vector<Entry> m_read;
-    ValueExit m_exit; // of m_read
-    Use m_use;
+    Call<void> m_formatting;
 };
 
 } // namespace etcdscope
