@@ -121,7 +121,13 @@ std::vector<ExpandedRows::Span> KeySelection::spans() const
 
 std::vector<ExpandedRows::Span> KeySelection::wholeSpans() const
 {
-    return withoutRows(spans(), partialFolders());
+    const QSet<QModelIndex> partial = partialFolders();
+    std::vector<ExpandedRows::Span> outermost = spans();
+    std::erase_if(outermost, [&](const ExpandedRows::Span &span) {
+        const QModelIndex folder = folderOf(span);
+        return folder.isValid() && holds(m_model.rowAt(folder)) && !partial.contains(folder);
+    });
+    return withoutRows(outermost, partial);
 }
 
 QModelIndex KeySelection::folderOf(const ExpandedRows::Span &span) const
@@ -143,6 +149,8 @@ QSet<QModelIndex> KeySelection::partialFolders() const
     for (auto inner = selectedRows.keyBegin(); inner != selectedRows.keyEnd(); ++inner) {
         bool isPartial = false;
         for (QModelIndex folder = *inner; folder.isValid(); folder = folder.parent()) {
+            if (partial.contains(folder) || (!isPartial && folder != *inner && selectedRows.contains(folder)))
+                break; // another round does the rest of the way
             isPartial = isPartial || selectedRows.value(folder) < m_model.storedRowCount(folder);
             if (isPartial)
                 partial += folder;

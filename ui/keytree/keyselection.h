@@ -47,7 +47,8 @@ public:
 
     /// All selected rows, by directory and row.
     [[nodiscard]] std::vector<ExpandedRows::Span> spans() const;
-    /// The selected rows without the partial folders. Each of them stands for all of its keys.
+    /// The selected rows without the partial folders, and without the rows of a selected folder that is not
+    /// partial. Each of them stands for all of its keys.
     [[nodiscard]] std::vector<ExpandedRows::Span> wholeSpans() const;
     [[nodiscard]] bool holds(RowRef row) const;
     [[nodiscard]] qint64 rowCount() const;

@@ -57,17 +57,21 @@ void KeyTreeView::separate(const QModelIndex &directory, int formerRow)
         setOffset(m_offset + m_rowHeight);
 }
 
+bool KeyTreeView::sharesLineWithChild(const QModelIndex &index) const
+{
+    return index.isValid() && m_rows.isJoined(m_model.directoryAt(index));
+}
+
 QModelIndex KeyTreeView::outermostOnLine(QModelIndex index) const
 {
-    for (QModelIndex above = index.parent(); above.isValid() && m_rows.isJoined(m_model.directoryAt(above));
-         above = above.parent())
+    for (QModelIndex above = index.parent(); sharesLineWithChild(above); above = above.parent())
         index = above;
     return index;
 }
 
 QModelIndex KeyTreeView::innermostOnLine(QModelIndex index) const
 {
-    while (index.isValid() && m_rows.isJoined(m_model.directoryAt(index)))
+    while (sharesLineWithChild(index))
         index = m_model.index(0, 0, index);
     return index;
 }
@@ -75,8 +79,7 @@ QModelIndex KeyTreeView::innermostOnLine(QModelIndex index) const
 QString KeyTreeView::namesBefore(const QModelIndex &index) const
 {
     QString names;
-    for (QModelIndex above = index.parent(); above.isValid() && m_rows.isJoined(m_model.directoryAt(above));
-         above = above.parent())
+    for (QModelIndex above = index.parent(); sharesLineWithChild(above); above = above.parent())
         names.prepend(above.data().toString());
     return names;
 }

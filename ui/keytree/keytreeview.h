@@ -74,6 +74,8 @@ public:
     [[nodiscard]] QString namesBefore(const QModelIndex &index) const;
     /// The names of the rows that are being painted, with those of namesBefore().
     [[nodiscard]] const QStringList &namesOnScreen() const;
+    /// Whether `index` is a directory whose only row is painted on the same line.
+    [[nodiscard]] bool sharesLineWithChild(const QModelIndex &index) const;
     /// The first of the directories that share the line of `index`.
     [[nodiscard]] QModelIndex outermostOnLine(QModelIndex index) const;
     /// The last of them, which is painted and stands for the line.

@@ -41,10 +41,8 @@ RowCounts countHighlightedRows(const KeyTreeView &tree)
     const KeyTreeModel &model = tree.keys();
     RowCounts rows;
     for (const ExpandedRows::Span &span : tree.selectedKeys().spans()) {
-        const QModelIndex first = model.indexOfRow({span.directory, span.first});
-        const bool isCounted =
-            tree.outermostOnLine(first) != first && tree.selectedKeys().holds(model.rowAt(first.parent()));
-        if (isCounted)
+        const QModelIndex folder = model.indexOfRow({span.directory, span.first}).parent();
+        if (tree.sharesLineWithChild(folder) && tree.selectedKeys().holds(model.rowAt(folder)))
             continue;
         rows.stored += std::max(lastStoredRow(model, span) - span.first + 1, 0);
         rows.all += span.last - span.first + 1;
@@ -72,11 +70,16 @@ std::vector<BulkPart> partsOfSpan(const KeyTreeView &tree, const ExpandedRows::S
         parts.push_back(BulkPart::rows(parent, from.bytes, to.bytes, to.isDirectory()));
     }
     // The rows move with the outermost selected folder that they are in.
+    QModelIndex outermost;
     for (QModelIndex folder = first.parent(); folder.isValid(); folder = folder.parent()) {
-        if (!tree.selectedKeys().holds(model.rowAt(folder)))
-            continue;
+        if (tree.selectedKeys().holds(model.rowAt(folder)))
+            outermost = folder;
+    }
+    if (outermost.isValid()) {
+        const QByteArray parent =
+            parentOf(outermost.data(KeyTreeModel::KeyBytesRole).toByteArray(), separator);
         for (BulkPart &part : parts)
-            part.parent = parentOf(folder.data(KeyTreeModel::KeyBytesRole).toByteArray(), separator);
+            part.parent = parent;
     }
     return parts;
 }
@@ -138,7 +141,7 @@ QList<KeyTarget> rowsOf(const KeyTreeView &tree, int most)
     for (const ExpandedRows::Span &span : tree.selectedKeys().spans()) {
         for (int row = span.first; row <= span.last && rows.size() < most; ++row) {
             const QModelIndex index = tree.keys().indexOfRow({span.directory, row});
-            if (tree.innermostOnLine(index) == index)
+            if (!tree.sharesLineWithChild(index))
                 rows += tree.targetAt(index);
         }
     }
