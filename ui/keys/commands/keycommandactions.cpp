@@ -40,8 +40,6 @@ KeyContext withoutTarget(KeyContext context)
 {
     context.target = {};
     context.hasSeveral = false;
-    context.listedRows = {};
-    context.selection = {};
     return context;
 }
 
@@ -126,12 +124,12 @@ void KeyCommandActions::run(const KeyCommand &command, bool isChecked)
 {
     if (!m_context)
         return;
-    const KeyContext context = m_context->forRunning(isChecked);
+    const bool hasTarget = command.takes != KeyCommand::Takes::Nothing;
+    const KeyContext context = m_context->forRunning(isChecked, hasTarget);
     if (const QString reason = whyNot(command, context); !reason.isEmpty())
         return context.showStatus(reason);
     if (NewKeyPage *const form = formFor(command, context))
         return (form->*command.runInForm)();
-    const bool hasTarget = command.takes != KeyCommand::Takes::Nothing;
     const KeyContext meant = hasTarget ? context : withoutTarget(context);
     if (!command.staysOnPage)
         meant.showTargetOnKeysPage();

@@ -6,6 +6,7 @@
 #include "core/session/link.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keylist/keybrowser.h"
+#include "ui/keylist/search/searchbar.h"
 #include "ui/keys/parts/folderpage.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
@@ -27,17 +28,19 @@ KeyContext KeyContext::forChecking() const
     return context;
 }
 
-KeyContext KeyContext::forRunning(bool checked) const
+KeyContext KeyContext::forRunning(bool checked, bool needsRows) const
 {
     page.flush();
     KeyContext context = forChecking();
+    context.isChecked = checked;
+    if (!needsRows || !context.refusal.isEmpty())
+        return context;
     const CommandTarget now(navigator);
     // Listing many rows of the tree takes time, and most commands need only their ranges.
     if (now.source() != CommandTarget::Source::List || !now.hasSeveral())
         context.listedRows = now.rows(CommandTarget::maxRows);
     context.selection = now.keys();
     context.areAllStaged = now.hasSeveral() && context.selection.isEmpty();
-    context.isChecked = checked;
     return context;
 }
 
@@ -84,9 +87,15 @@ TablePanel *KeyContext::typedTable() const
     return keyTable() && keyTable()->table().scope().isSlot ? keyTable() : nullptr;
 }
 
+/// The results are meant while a search is active, unless a key's page covers them. Beside text matches,
+/// Watch and Delete apply to the open key or folder instead, because its page has buttons for them.
 bool KeyContext::targetsResults(ResultAction action) const
 {
-    return !isOnOtherPage() && CommandTarget(navigator).isResultsFor(action);
+    if (source == CommandTarget::Source::Table || isOnOtherPage() || !browser.search().isActive() ||
+        navigator.parts().coversList())
+        return false;
+    const bool isOfferedByPage = action == ResultAction::Watch || action == ResultAction::Delete;
+    return !isOfferedByPage || browser.isWide() || hasSeveral || target.kind == KeyTarget::Kind::None;
 }
 
 void KeyContext::showTargetOnKeysPage() const

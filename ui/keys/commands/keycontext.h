@@ -65,7 +65,7 @@ struct KeyContext
     /// Returns a copy with the current target, for KeyCommand::whyNot. It has no side effects.
     [[nodiscard]] KeyContext forChecking() const;
     /// Returns a copy for KeyCommand::run, after flushing the editor's pending keystrokes to the draft.
-    [[nodiscard]] KeyContext forRunning(bool checked) const;
+    [[nodiscard]] KeyContext forRunning(bool checked, bool needsRows = true) const;
 
     [[nodiscard]] KeySpace &keys() const;
     [[nodiscard]] StoreFeatures features() const;
@@ -80,6 +80,7 @@ struct KeyContext
     [[nodiscard]] RowPanel *table() const;
     [[nodiscard]] TablePanel *keyTable() const;
     [[nodiscard]] TablePanel *typedTable() const;
+    /// Whether the command for `action` applies to the search results instead of the rows.
     [[nodiscard]] bool targetsResults(ResultAction action) const;
     /// Brings the Keys page to the front, if another page is shown, and goes to the target there.
     void showTargetOnKeysPage() const;

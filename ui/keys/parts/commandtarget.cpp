@@ -4,7 +4,6 @@
 #include "core/edit/keyspace.h"
 #include "core/query/keybatches.h"
 #include "ui/keylist/keybrowser.h"
-#include "ui/keylist/search/searchbar.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/text/format.h"
@@ -110,18 +109,6 @@ SelectedKeys CommandTarget::keys() const
         }
     }
     return within(selected, m_navigator.keys().feed().ranges());
-}
-
-/// The results are meant while a search is active, unless a key's page covers them. Beside text matches,
-/// Watch and Delete apply to the open key or folder instead, because its page has buttons for them.
-bool CommandTarget::isResultsFor(ResultAction action) const
-{
-    KeyBrowser &list = m_navigator.browser();
-    if (m_source == Source::Table || m_source == Source::OtherPage || !list.search().isActive() ||
-        m_navigator.parts().coversList())
-        return false;
-    const bool isOfferedByPage = action == ResultAction::Watch || action == ResultAction::Delete;
-    return !isOfferedByPage || list.isWide() || hasSeveral() || m_row.kind == KeyTarget::Kind::None;
 }
 
 } // namespace etcdscope

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/keylist/results/resultscope.h"
 #include "ui/keytree/keytarget.h"
 #include "ui/keytree/selectedkeys.h"
 
@@ -44,8 +43,6 @@ public:
     [[nodiscard]] QList<KeyTarget> rows(int limit) const;
     /// The same rows as ranges of keys, however many they are.
     [[nodiscard]] SelectedKeys keys() const;
-    /// Whether the command for `action` applies to the search results instead of the rows.
-    [[nodiscard]] bool isResultsFor(ResultAction action) const;
 
 private:
     [[nodiscard]] Source findSource() const;
