@@ -7,6 +7,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
@@ -38,16 +39,10 @@ QString cutTabTitle(const QString &title, const QStringList &all)
     QList<qsizetype> differences;
     for (const QString &other : all) {
         if (other != title && other.startsWith(title.first(head)) && other.endsWith(title.sliced(tail)))
-            differences += std::ranges::mismatch(title, other).in1 - title.begin();
+            differences += std::ranges::mismatch(title, other).in1 - title.begin() - head;
     }
-    QString cut = title.first(head);
-    for (qsizetype at = head; at < tail; ++at) {
-        if (std::ranges::any_of(differences, [at](qsizetype place) { return std::abs(at - place) <= 3; }))
-            cut += title[at];
-        else if (!cut.endsWith(u'…'))
-            cut += u'…';
-    }
-    return cut + title.sliced(tail);
+    return title.first(head) + keepAround(title.sliced(head, tail - head), differences, 3) +
+           title.sliced(tail);
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 #include "ui/widgets/columnpolicy.h"
 
 #include "ui/widgets/menubutton.h"
+#include "ui/widgets/namefit.h"
 
 #include <QAbstractItemView>
 #include <QEvent>
@@ -316,8 +317,8 @@ void ColumnPolicy::measureCells()
             const QFontMetrics metrics =
                 font.isValid() ? QFontMetrics(font.value<QFont>()) : m_head.fontMetrics();
             const QVariant bothLines = isNumber ? QVariant() : cell.data(Qt::AccessibleTextRole);
-            const int width =
-                metrics.horizontalAdvance(bothLines.isValid() ? bothLines.toString() : m_cellText(cell));
+            const int width = metrics.horizontalAdvance(
+                withoutFarMiddle(bothLines.isValid() ? bothLines.toString() : m_cellText(cell)));
             widest = std::max(widest, width + columnPadding + (isNumber ? 0 : iconWidth));
         }
         isCut = isCut || widest > m_head.sectionSize(column);

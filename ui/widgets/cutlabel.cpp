@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/cutlabel.h"
 
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/textdirection.h"
@@ -21,7 +22,7 @@ constexpr int factGap = 16;
 /// Leaves out a number of which only the beginning would fit, because that would read as another number.
 QString cutToWidth(const QString &text, const QFontMetrics &metrics, int width)
 {
-    QString cut = metrics.elidedText(text, Qt::ElideRight, width);
+    QString cut = metrics.elidedText(withoutFarMiddle(text), Qt::ElideRight, width);
     const auto isOfNumber = [&text](qsizetype at) {
         return text[at].isDigit() ||
                (at > 0 && at + 1 < text.size() && (text[at] == u'.' || text[at] == u',') &&
@@ -53,14 +54,14 @@ bool CutLabel::event(QEvent *event)
 {
     if (event->type() != QEvent::ToolTip || !toolTip().isEmpty())
         return QLabel::event(event);
-    if (fontMetrics().horizontalAdvance(text()) > contentsRect().width())
+    if (fontMetrics().horizontalAdvance(withoutFarMiddle(text())) > contentsRect().width())
         QToolTip::showText(static_cast<QHelpEvent *>(event)->globalPos(), plainToolTip(text()), this);
     return true;
 }
 
 void CutLabel::paintEvent(QPaintEvent *)
 {
-    const bool fits = fontMetrics().horizontalAdvance(text()) <= contentsRect().width();
+    const bool fits = fontMetrics().horizontalAdvance(withoutFarMiddle(text())) <= contentsRect().width();
     QPainter painter(this);
     painter.setPen(palette().color(foregroundRole()));
     drawInOwnDirection(

@@ -6,6 +6,7 @@
 #include "ui/widgets/columnpolicy.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -16,23 +17,26 @@ qsizetype firstDifference(const QString &one, const QString &other)
     return std::ranges::mismatch(one, other).in1 - one.begin();
 }
 
-/// Keeps `context` characters on both sides of each position, and puts an ellipsis into each gap.
-QString keepAround(const QString &name, const QList<qsizetype> &positions, qsizetype context)
-{
-    QString kept;
-    bool isKept = true;
-    for (qsizetype i = 0; i < name.size(); ++i) {
-        const bool wasKept = isKept;
-        if (!name[i].isLowSurrogate())
-            isKept =
-                std::ranges::any_of(positions, [&](qsizetype at) { return std::abs(i - at) <= context; });
-        if (isKept || wasKept)
-            kept += isKept ? name[i] : QChar(u'…');
-    }
-    return kept;
-}
-
 } // namespace
+
+QString keepAround(const QString &name, QList<qsizetype> positions, qsizetype context)
+{
+    const auto boundary = [&name](qsizetype at) {
+        at = std::clamp<qsizetype>(at, 0, name.size());
+        return at < name.size() && name[at].isLowSurrogate() ? at + 1 : at;
+    };
+    std::ranges::sort(positions);
+    QString kept;
+    qsizetype done = 0;
+    for (const qsizetype position : std::as_const(positions)) {
+        const qsizetype from = std::max(done, boundary(position - context));
+        if (from > done)
+            kept += u'…';
+        done = boundary(position + context + 1);
+        kept += name.mid(from, done - from);
+    }
+    return done < name.size() ? QString(kept + u'…') : kept;
+}
 
 QString listedName(const QByteArray &key)
 {
@@ -43,10 +47,7 @@ QString listedName(const QByteArray &key)
 QString withoutFarMiddle(const QString &text)
 {
     constexpr qsizetype kept = 400; // at each end
-    if (text.size() <= 2 * kept + 2)
-        return text;
-    const auto boundary = [&text](qsizetype at) { return text[at].isLowSurrogate() ? at - 1 : at; };
-    return text.first(boundary(kept)) + QChar(u'…') + text.sliced(boundary(text.size() - kept));
+    return text.size() <= 2 * kept + 2 ? text : keepAround(text, {0, text.size() - 1}, kept - 1);
 }
 
 QString elideApart(const QString &name, const QStringList &others, const QFontMetrics &metrics, int width,

@@ -9,6 +9,9 @@ namespace etcdscope {
 /// A key as the text of a row. Unlike shortName(), it leaves the cutting to fitName(), up to 400 characters.
 [[nodiscard]] QString listedName(const QByteArray &key);
 
+/// Keeps `context` characters on both sides of each position, and puts an ellipsis into each gap.
+[[nodiscard]] QString keepAround(const QString &name, QList<qsizetype> positions, qsizetype context);
+
 /// Replaces the middle of a very long text, for which no window has room, with an ellipsis. Qt lays out all
 /// of a text before it measures or elides it.
 [[nodiscard]] QString withoutFarMiddle(const QString &text);
