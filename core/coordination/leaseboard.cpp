@@ -20,6 +20,7 @@ namespace {
 constexpr int listInterval = 2'000;
 constexpr int questionInterval = 50;
 constexpr int burstSpan = 40 * questionInterval;
+constexpr int routinePause = 400; // before an answer is announced that only confirms what is known
 constexpr int turnInterval = 200; // between two questions for leases that are not on screen
 
 constexpr size_t mostOpenQuestions = 24;
@@ -97,11 +98,11 @@ const KnownLease *LeaseBoard::find(qint64 id) const
     return found == m_known.end() ? nullptr : &found->second;
 }
 
-void LeaseBoard::announce(bool isReordered)
+void LeaseBoard::announce(bool isReordered, int pause)
 {
     m_isReordered |= isReordered;
-    if (!m_announcement.isActive())
-        m_announcement.start(100);
+    if (!m_announcement.isActive() || m_announcement.remainingTime() > pause)
+        m_announcement.start(pause);
 }
 
 // --- which leases there are ---
@@ -270,7 +271,7 @@ void LeaseBoard::list()
         return;
     m_listing = m_leases.list();
     m_listing.then(this, [this, sent = steadyNow()](Result<std::vector<qint64>> ids) {
-        announce(false);
+        m_isListed &&ids && !m_listError ? announce(false, routinePause) : announce(false);
         m_listError = ids ? std::nullopt : std::optional(ids.error());
         if (ids)
             listed(std::move(*ids), sent);
@@ -431,7 +432,7 @@ void LeaseBoard::ask(KnownLease &lease, bool wantsKeys)
         m_leases.state(lease.id, withKeys)
             .then(this, [this, id = lease.id, withKeys, sent = steadyNow()](const Result<LeaseState> &state) {
                 m_asking.erase(id);
-                announce(false);
+                announce(false, routinePause);
                 const auto found = m_known.find(id);
                 if (found == m_known.end() || found->second.hasEnded())
                     return;
@@ -456,6 +457,8 @@ void LeaseBoard::take(KnownLease &lease, const LeaseState &state, bool hasKeys, 
     lease.aliveAt = now;
     const bool wasRunningOut = lease.clock.isRunningOut();
     const QByteArray firstKey = lease.firstKey;
+    if (isUntimed(lease))
+        announce(false);
     if (m_leases.countsDown())
         lease.clock.observe(state, sent, now);
     else
@@ -479,7 +482,8 @@ void LeaseBoard::take(KnownLease &lease, const LeaseState &state, bool hasKeys, 
                 m_index.setLease(key, lease.id, state.position.value);
         }
     }
-    announce(wasRunningOut != lease.clock.isRunningOut() || firstKey != lease.firstKey);
+    if (wasRunningOut != lease.clock.isRunningOut() || firstKey != lease.firstKey)
+        announce(true);
 }
 
 // --- keeping them alive ---

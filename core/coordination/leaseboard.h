@@ -132,7 +132,7 @@ private:
     [[nodiscard]] KnownLease *nextInTurn();
     void ask(KnownLease &lease, bool wantsKeys = true);
     void take(KnownLease &lease, const LeaseState &state, bool hasKeys, qint64 sent);
-    void announce(bool isReordered);
+    void announce(bool isReordered, int pause = 100);
 
     Leases &m_leases;
     KeyStore &m_store;

@@ -232,6 +232,7 @@ void ListWorkspace::cellsChanged()
 {
     if (!isVisible())
         return;
+    m_clock.start(); // one repaint serves both
     updateCells();
     m_list->refresh();
     emit selectionChanged();
