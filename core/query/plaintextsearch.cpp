@@ -159,10 +159,7 @@ QueryVerdict PlainTextSearch::inIndentedJson(QByteArrayView json)
 {
     if (!mayMatchOnceIndented(asStdView(json)))
         return QueryVerdict::No;
-    JsonRewriter rewriter(json.toByteArray(), JsonLayout::Indented);
-    while (rewriter.step(json.size() + 1)) {
-    }
-    return inText(asStdView(rewriter.result()));
+    return inText(asStdView(rewriteJson(json.toByteArray(), JsonLayout::Indented).bytes));
 }
 
 QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)

@@ -16,7 +16,7 @@ QByteArray firstLineEnding(const QByteArray &text)
     return lf == cr + 1 ? "\r\n" : "\r";
 }
 
-/// Replaces each two-space indentation level of JsonRewriter's output `json` with `indent`.
+/// Replaces each two-space indentation level of `json`, a result of rewriteJson(), with `indent`.
 QByteArray withIndent(QByteArrayView json, const QByteArray &indent)
 {
     QByteArray result;
@@ -40,16 +40,14 @@ EncodedValue formatJson(const QByteArray &value, const Encoding &encoding, JsonL
         return {.error = decoded.error};
     const QByteArray &content = decoded.layers.last();
     const QByteArray mark = content.startsWith("\xef\xbb\xbf") ? content.first(3) : QByteArray();
-    JsonRewriter rewriter(content.sliced(mark.size()), layout);
-    while (rewriter.step(128 * 1024)) {
-    }
-    if (std::optional<DecodingError> error = rewriter.error()) {
+    auto [rewritten, error] = rewriteJson(content.sliced(mark.size()), layout);
+    if (error) {
         error->step = encodingName({"json"});
         return {.error = error};
     }
     if (layout == JsonLayout::Minified)
-        return valueOfContent(decoded, mark + rewriter.result());
-    QByteArray text = withIndent(rewriter.result(), indent);
+        return valueOfContent(decoded, mark + rewritten);
+    QByteArray text = withIndent(rewritten, indent);
     if (content.endsWith('\n') || content.endsWith('\r'))
         text += '\n';
     return valueOfContent(decoded, mark + text.replace('\n', firstLineEnding(content)));

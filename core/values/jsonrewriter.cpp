@@ -2,7 +2,6 @@
 #include "core/values/jsonrewriter.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace etcdscope {
 
@@ -29,62 +28,37 @@ bool closes(JsonTokenType type)
 
 } // namespace
 
-JsonRewriter::JsonRewriter(QByteArray bytes, JsonLayout layout)
-    : m_scanner(std::move(bytes))
-    , m_limit(largestResult(m_scanner.bytes().size()))
-    , m_layout(layout)
+RewrittenJson rewriteJson(const QByteArray &json, JsonLayout layout, const std::atomic<bool> *isCancelled)
 {
-    // Growing in the middle would copy all of it in one step; what is reserved and not used is never touched.
-    m_result.reserve(m_scanner.bytes().size() * (layout == JsonLayout::Indented ? 3 : 1));
-}
-
-bool JsonRewriter::step(qsizetype budget)
-{
-    const qsizetype size = m_scanner.bytes().size();
-    m_stepEnd += std::min(budget, size);
-    while (position() < m_stepEnd || position() == size) {
-        switch (m_scanner.next()) {
-        case JsonScanner::Event::Token:
-            write();
-            if (m_result.size() > m_limit) {
-                m_error = errorInText(DecodingProblem::TooLarge, m_scanner.token().offset, m_scanner.bytes());
-                m_error->mostBytes = m_limit;
-                m_result.clear();
-                return false;
-            }
+    const bool indented = layout == JsonLayout::Indented;
+    const qsizetype limit = largestResult(json.size());
+    QByteArray result;
+    result.reserve(json.size() * (indented ? 3 : 1)); // what is reserved and not used is never touched
+    JsonScanner scanner(json);
+    for (auto previous = JsonTokenType::Colon; !(isCancelled && *isCancelled);
+         previous = scanner.token().type) {
+        const JsonScanner::Event event = scanner.next();
+        if (event == JsonScanner::Event::Error)
+            return {.error = scanner.error()};
+        if (event == JsonScanner::Event::End)
             break;
-        case JsonScanner::Event::End:
-            return false;
-        case JsonScanner::Event::Error:
-            m_error = m_scanner.error();
-            m_result.clear();
-            return false;
+        const JsonToken &token = scanner.token();
+        // An empty pair of brackets stays in one line.
+        if (indented && (previous == JsonTokenType::Comma || opens(previous) != closes(token.type))) {
+            // An opening bracket stands on the level of its parent, and is counted by depth() already.
+            const qsizetype level = scanner.depth() - (opens(token.type) ? 1 : 0);
+            result.append('\n').append(indentWidth * std::min(level, deepestIndent), ' ');
+        }
+        result.append(json.constData() + token.offset, token.length);
+        if (indented && token.type == JsonTokenType::Colon)
+            result.append(' ');
+        if (result.size() > limit) {
+            DecodingError error = errorInText(DecodingProblem::TooLarge, token.offset, json);
+            error.mostBytes = limit;
+            return {.error = error};
         }
     }
-    return true;
-}
-
-void JsonRewriter::write()
-{
-    const JsonToken &token = m_scanner.token();
-    const bool indented = m_layout == JsonLayout::Indented;
-    if (indented) {
-        const bool emptyPair = opens(m_previous) && closes(token.type);
-        if ((opens(m_previous) || m_previous == JsonTokenType::Comma || closes(token.type)) && !emptyPair)
-            breakLine();
-    }
-    m_result.append(m_scanner.bytes().constData() + token.offset, token.length);
-    if (indented && token.type == JsonTokenType::Colon)
-        m_result.append(' ');
-    m_previous = token.type;
-}
-
-void JsonRewriter::breakLine()
-{
-    // An opening bracket stands on the level of its parent, and is counted by depth() already.
-    const qsizetype level = m_scanner.depth() - (opens(m_scanner.token().type) ? 1 : 0);
-    m_result.append('\n');
-    m_result.append(indentWidth * std::min(level, deepestIndent), ' ');
+    return {result};
 }
 
 } // namespace etcdscope

@@ -5,6 +5,7 @@
 
 #include <QByteArray>
 
+#include <atomic>
 #include <optional>
 
 namespace etcdscope {
@@ -14,33 +15,15 @@ enum class JsonLayout {
     Minified, ///< no white space between tokens
 };
 
-/// Writes a JSON text with other white space. Every token stays byte for byte as it was. The work is done in
-/// bounded steps: give `[&] { return rewriter.step(32 * 1024); }` to a Slicer, or loop on a worker.
-class JsonRewriter final
+struct RewrittenJson
 {
-public:
-    JsonRewriter(QByteArray bytes, JsonLayout layout);
-
-    /// Reads about `budget` more bytes, in whole tokens. Returns true while there is more to do.
-    [[nodiscard]] bool step(qsizetype budget);
-
-    /// Why there is no result; to be asked when step() has returned false.
-    [[nodiscard]] const std::optional<DecodingError> &error() const { return m_error; }
-    /// The new text when step() has returned false and there is no error.
-    [[nodiscard]] const QByteArray &result() const { return m_result; }
-    [[nodiscard]] qsizetype position() const { return m_scanner.position(); }
-
-private:
-    void write();
-    void breakLine();
-
-    JsonScanner m_scanner;
-    QByteArray m_result;
-    std::optional<DecodingError> m_error;
-    qsizetype m_limit;
-    qsizetype m_stepEnd = 0;
-    JsonLayout m_layout;
-    JsonTokenType m_previous = JsonTokenType::Colon;
+    QByteArray bytes = {}; ///< empty after an error
+    std::optional<DecodingError> error = {};
 };
+
+/// Writes a JSON text with other white space. Every token stays byte for byte as it was. A large text belongs
+/// on a worker. Once `isCancelled` is true, the result is only the start of the text.
+[[nodiscard]] RewrittenJson rewriteJson(const QByteArray &json, JsonLayout layout,
+                                        const std::atomic<bool> *isCancelled = nullptr);
 
 } // namespace etcdscope

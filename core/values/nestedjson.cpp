@@ -22,10 +22,7 @@ QByteArray indentedContentOf(QByteArrayView content)
             json.append(character.spelling);
         at += character.spelling.size();
     }
-    JsonRewriter rewriter(json, JsonLayout::Indented);
-    while (rewriter.step(json.size() + 1)) {
-    }
-    return UnescapedJson(rewriter.result()).text();
+    return UnescapedJson(rewriteJson(json, JsonLayout::Indented).bytes).text();
 }
 
 QByteArray expandedStrings(const QByteArray &indented, int levelsLeft)

@@ -9,7 +9,7 @@ namespace etcdscope {
 [[nodiscard]] bool mayHaveNestedJson(QByteArrayView json);
 
 /// Replaces each string that holds a JSON object or array with `json(…)` and the indented content, up to four
-/// levels deep. `indented` must come from JsonRewriter. The result is only for the screen.
+/// levels deep. `indented` must come from rewriteJson(). The result is only for the screen.
 [[nodiscard]] QByteArray withNestedJsonExpanded(const QByteArray &indented);
 
 } // namespace etcdscope

@@ -39,14 +39,12 @@ QString kubernetesSubject(const Datum &object)
 
 void layOutJson(ValueText &shown, const DecodingLimits &limits)
 {
-    JsonRewriter rewriter(shown.text, JsonLayout::Indented);
-    while (!(limits.isCancelled && *limits.isCancelled) && rewriter.step(128 * 1024)) {
-    }
-    shown.value.error = rewriter.error();
+    const RewrittenJson indented = rewriteJson(shown.text, JsonLayout::Indented, limits.isCancelled.get());
+    shown.value.error = indented.error;
     if (shown.value.error)
         shown.value.error->step = encodingName({"json"});
     else
-        shown.text = rewriter.result();
+        shown.text = indented.bytes;
 }
 
 void showReadablePart(ValueText &shown, const DecodingLimits &limits)

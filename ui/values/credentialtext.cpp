@@ -90,10 +90,8 @@ QString certificateLines(const Certificate &certificate, const QDateTime &now)
 
 QString indentedJson(const QByteArray &json)
 {
-    JsonRewriter rewriter(json, JsonLayout::Indented);
-    while (rewriter.step(json.size())) {
-    }
-    return QString::fromUtf8((rewriter.error() ? json : rewriter.result()).trimmed()) + u'\n';
+    const RewrittenJson indented = rewriteJson(json, JsonLayout::Indented);
+    return QString::fromUtf8((indented.error ? json : indented.bytes).trimmed()) + u'\n';
 }
 
 } // namespace

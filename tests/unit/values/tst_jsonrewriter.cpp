@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/jsonrewriter.h"
 
-#include "core/base/slicer.h"
 #include "tests/support/testclass.h"
 
 #include <QRandomGenerator>
-#include <QSignalSpy>
 #include <QTest>
 
-#include <limits>
 #include <optional>
 
 using namespace etcdscope;
@@ -68,21 +65,6 @@ QByteArrayList tokenBytes(const QByteArray &text)
     return tokens;
 }
 
-/// What a rewrite ends in: `bytes`, or the error that stands in their place.
-struct JsonText
-{
-    QByteArray bytes;
-    std::optional<DecodingError> error;
-};
-
-JsonText rewriteJson(const QByteArray &bytes, JsonLayout layout)
-{
-    JsonRewriter rewriter(bytes, layout);
-    while (rewriter.step(std::numeric_limits<qsizetype>::max())) {
-    }
-    return {rewriter.result(), rewriter.error()};
-}
-
 } // namespace
 
 class TestJsonRewriter final : public QObject
@@ -92,7 +74,8 @@ class TestJsonRewriter final : public QObject
 private slots:
     void writesOneMemberALine()
     {
-        const JsonText text = rewriteJson("{\"b\":[1, {\"c\":{}} ,[]],\"a\":\"x\"}", JsonLayout::Indented);
+        const RewrittenJson text =
+            rewriteJson("{\"b\":[1, {\"c\":{}} ,[]],\"a\":\"x\"}", JsonLayout::Indented);
         QVERIFY(!text.error);
         QCOMPARE(text.bytes, QByteArray("{\n"
                                         "  \"b\": [\n"
@@ -120,7 +103,7 @@ private slots:
     void leavesEveryTokenAsItIs()
     {
         QFETCH(QByteArray, text);
-        const JsonText indented = rewriteJson(text, JsonLayout::Indented);
+        const RewrittenJson indented = rewriteJson(text, JsonLayout::Indented);
         QVERIFY(!indented.error);
         QCOMPARE(rewriteJson(indented.bytes, JsonLayout::Minified).bytes, text);
     }
@@ -130,8 +113,8 @@ private slots:
         QRandomGenerator random(testSeed(20241));
         for (int i = 0; i < 2000; ++i) {
             const QByteArray text = randomSpace(random) + randomValue(random, 0) + randomSpace(random);
-            const JsonText minified = rewriteJson(text, JsonLayout::Minified);
-            const JsonText indented = rewriteJson(text, JsonLayout::Indented);
+            const RewrittenJson minified = rewriteJson(text, JsonLayout::Minified);
+            const RewrittenJson indented = rewriteJson(text, JsonLayout::Indented);
             QVERIFY2(!minified.error && !indented.error, text.constData());
             QCOMPARE(rewriteJson(indented.bytes, JsonLayout::Minified).bytes, minified.bytes);
             QCOMPARE(rewriteJson(indented.bytes, JsonLayout::Indented).bytes, indented.bytes);
@@ -147,7 +130,7 @@ private slots:
             QByteArray text = randomValue(random, 0);
             for (int edits = 1 + random.bounded(3); edits > 0 && !text.isEmpty(); --edits)
                 text[random.bounded(int(text.size()))] = char(random.bounded(256));
-            const JsonText rewritten = rewriteJson(text, JsonLayout::Indented);
+            const RewrittenJson rewritten = rewriteJson(text, JsonLayout::Indented);
             QCOMPARE(rewritten.error.has_value(), checkJson(text).has_value());
             if (rewritten.error) {
                 QVERIFY(rewritten.bytes.isEmpty());
@@ -158,48 +141,32 @@ private slots:
         }
     }
 
-    void stepsGiveTheSameText()
-    {
-        QRandomGenerator random(testSeed(5));
-        const QByteArray text = "[" + randomValue(random, 0) + ",{\"x\":" + randomValue(random, 0) + "}]";
-        for (const qsizetype budget : {1, 3, 64}) {
-            JsonRewriter rewriter(text, JsonLayout::Indented);
-            int steps = 0;
-            while (rewriter.step(budget))
-                ++steps;
-            QVERIFY(!rewriter.error());
-            QVERIFY(steps >= text.size() / budget - 1);
-            QCOMPARE(rewriter.result(), rewriteJson(text, JsonLayout::Indented).bytes);
-        }
-    }
-
-    void goesThroughASlicer()
+    void rewritesALargeTextUnlessCancelled()
     {
         QByteArray text("[");
         while (text.size() < 3'000'000)
             text += "{\"id\":12345,\"tags\":[\"a\",\"b\"],\"on\":true},";
         text.back() = ']';
-        JsonRewriter rewriter(text, JsonLayout::Indented);
-        Slicer slicer;
-        QSignalSpy finished(&slicer, &Slicer::finished);
-        slicer.start([&rewriter] { return rewriter.step(32 * 1024); });
-        QTRY_COMPARE(finished.count(), 1);
-        QVERIFY(!rewriter.error());
-        QCOMPARE(rewriteJson(rewriter.result(), JsonLayout::Minified).bytes, text);
+        std::atomic<bool> isCancelled = false;
+        const RewrittenJson indented = rewriteJson(text, JsonLayout::Indented, &isCancelled);
+        QVERIFY(!indented.error);
+        QCOMPARE(rewriteJson(indented.bytes, JsonLayout::Minified).bytes, text);
+        isCancelled = true;
+        QVERIFY(rewriteJson(text, JsonLayout::Indented, &isCancelled).bytes.isEmpty());
     }
 
     void deepNestingDoesNotBlowUp()
     {
         const qsizetype depth = JsonScanner::maximumDepth;
         const QByteArray text = QByteArray(depth, '[') + QByteArray(depth, ']');
-        const JsonText indented = rewriteJson(text, JsonLayout::Indented);
+        const RewrittenJson indented = rewriteJson(text, JsonLayout::Indented);
         QVERIFY(indented.error);
         QCOMPARE(indented.error->problem, DecodingProblem::TooLarge);
-        const JsonText minified = rewriteJson(text, JsonLayout::Minified);
+        const RewrittenJson minified = rewriteJson(text, JsonLayout::Minified);
         QVERIFY(!minified.error);
         QCOMPARE(minified.bytes, text);
         const QByteArray less = QByteArray(1000, '[') + QByteArray(1000, ']');
-        const JsonText lessIndented = rewriteJson(less, JsonLayout::Indented);
+        const RewrittenJson lessIndented = rewriteJson(less, JsonLayout::Indented);
         QVERIFY(!lessIndented.error);
         QVERIFY(lessIndented.bytes.size() < 300'000);
     }
