@@ -176,7 +176,7 @@ DecodedValue detectInCharset(const QByteArray &value, const Encoding &chosen, co
         const bool isKnown = other.encoding.format != binaryDecoder.id || !other.encoding.wrappers.isEmpty();
         const bool isOtherText =
             decoderOf(other.encoding.format).isText && charsetOf(other.encoding) == Charset::Utf8;
-        if (isOtherText ? isMarked : isKnown || detectValue(value).content != KnownContent::None)
+        if (isOtherText ? isMarked : isKnown || !detectValue(value).content.isEmpty())
             return other;
     }
     if (text.error)

@@ -14,9 +14,8 @@ namespace {
 
 struct Magic
 {
-    KnownContent content;
     const char *name;
-    QByteArrayView bytes = {}; ///< how binary content begins; empty if it is recognized in another way
+    QByteArrayView bytes; ///< how binary content begins
 };
 
 template<qsizetype Size> constexpr QByteArrayView exactly(const char (&literal)[Size])
@@ -25,51 +24,47 @@ template<qsizetype Size> constexpr QByteArrayView exactly(const char (&literal)[
 }
 
 constexpr std::array knownMagics{
-    Magic{KnownContent::KubernetesProtobuf, "Kubernetes protobuf", kubernetesProtobufMagic},
-    Magic{KnownContent::KubernetesEncrypted, "Kubernetes encrypted", kubernetesEncryptionMagic},
-    Magic{KnownContent::Gzip, "gzip", exactly("\x1f\x8b\x08")},
-    Magic{KnownContent::Zstandard, "Zstandard", exactly("\x28\xb5\x2f\xfd")},
-    Magic{KnownContent::Bzip2, "bzip2", exactly("BZh")},
-    Magic{KnownContent::Xz, "xz", exactly("\xfd\x37zXZ\0")},
-    Magic{KnownContent::Lz4, "LZ4", exactly("\x04\x22\x4d\x18")},
-    Magic{KnownContent::Zip, "ZIP", exactly("PK\x03\x04")},
-    Magic{KnownContent::Png, "PNG", exactly("\x89PNG\r\n\x1a\n")},
-    Magic{KnownContent::Jpeg, "JPEG", exactly("\xff\xd8\xff")},
-    Magic{KnownContent::Gif, "GIF", exactly("GIF87a")},
-    Magic{KnownContent::Gif, "GIF", exactly("GIF89a")},
-    Magic{KnownContent::Pdf, "PDF", exactly("%PDF-")},
-    Magic{KnownContent::Elf, "ELF",
-          exactly("\x7f"
-                  "ELF")},
-    Magic{KnownContent::Sqlite, "SQLite", exactly("SQLite format 3\0")},
-    Magic{KnownContent::Wasm, "WebAssembly", exactly("\0asm")},
-    Magic{KnownContent::Cbor, "CBOR", exactly("\xd9\xd9\xf7")},
-    Magic{KnownContent::JavaSerialized, "Java serialization", exactly("\xac\xed\x00\x05")},
-    Magic{KnownContent::WebP, "WebP"},
-    Magic{KnownContent::Pem, "PEM"},
-    Magic{KnownContent::Xml, "XML"},
+    Magic{"Kubernetes protobuf", kubernetesProtobufMagic},
+    Magic{kubernetesEncryptedName.data(), kubernetesEncryptionMagic},
+    Magic{"gzip", exactly("\x1f\x8b\x08")},
+    Magic{"Zstandard", exactly("\x28\xb5\x2f\xfd")},
+    Magic{"bzip2", exactly("BZh")},
+    Magic{"xz", exactly("\xfd\x37zXZ\0")},
+    Magic{"LZ4", exactly("\x04\x22\x4d\x18")},
+    Magic{"ZIP", exactly("PK\x03\x04")},
+    Magic{"PNG", exactly("\x89PNG\r\n\x1a\n")},
+    Magic{"JPEG", exactly("\xff\xd8\xff")},
+    Magic{"GIF", exactly("GIF87a")},
+    Magic{"GIF", exactly("GIF89a")},
+    Magic{"PDF", exactly("%PDF-")},
+    Magic{"ELF", exactly("\x7f"
+                         "ELF")},
+    Magic{"SQLite", exactly("SQLite format 3\0")},
+    Magic{"WebAssembly", exactly("\0asm")},
+    Magic{"CBOR", exactly("\xd9\xd9\xf7")},
+    Magic{"Java serialization", exactly("\xac\xed\x00\x05")},
 };
 
-KnownContent binaryContent(QByteArrayView bytes)
+QLatin1String binaryContent(QByteArrayView bytes)
 {
     for (const Magic &magic : knownMagics) {
-        if (!magic.bytes.isEmpty() && bytes.startsWith(magic.bytes))
-            return magic.content;
+        if (bytes.startsWith(magic.bytes))
+            return QLatin1String(magic.name);
     }
     if (bytes.startsWith("RIFF") && bytes.size() >= 12 && bytes.sliced(8, 4) == "WEBP")
-        return KnownContent::WebP;
-    return KnownContent::None;
+        return QLatin1String("WebP");
+    return {};
 }
 
-KnownContent textContent(QByteArrayView bytes)
+QLatin1String textContent(QByteArrayView bytes)
 {
     if (isEncrypted(bytes))
-        return KnownContent::KubernetesEncrypted;
+        return kubernetesEncryptedName;
     if (bytes.startsWith("-----BEGIN "))
-        return KnownContent::Pem;
+        return QLatin1String("PEM");
     if (bytes.startsWith("<?xml "))
-        return KnownContent::Xml;
-    return KnownContent::None;
+        return QLatin1String("XML");
+    return {};
 }
 
 bool isControl(char c)
@@ -101,27 +96,15 @@ bool isJson(const QByteArray &part, bool whole)
 
 Detection detectValue(const QByteArray &bytes, qsizetype limit)
 {
-    Detection detection;
     if (bytes.isEmpty())
-        return detection;
-    detection.whole = bytes.size() <= limit;
+        return {};
     const QByteArrayView part = utf8Prefix(bytes, limit);
-    if (!readsAsText(part)) {
-        detection.format = ValueFormat::Binary;
-        detection.content = binaryContent(part);
-        return detection;
-    }
+    if (!readsAsText(part))
+        return {ValueFormat::Binary, binaryContent(part)};
     // The bytes outlive the look at them: no copy is made of the part.
     const auto borrowed = QByteArray::fromRawData(part.data(), part.size());
-    detection.format = isJson(borrowed, detection.whole) ? ValueFormat::Json : ValueFormat::Text;
-    detection.content = textContent(part);
-    return detection;
-}
-
-const char *contentName(KnownContent content)
-{
-    const auto found = std::ranges::find(knownMagics, content, &Magic::content);
-    return found == knownMagics.end() ? "" : found->name;
+    return {isJson(borrowed, bytes.size() <= limit) ? ValueFormat::Json : ValueFormat::Text,
+            textContent(part)};
 }
 
 } // namespace etcdscope

@@ -109,7 +109,7 @@ bool beginsAsPlainText(const QByteArray &begin)
         std::ranges::any_of(QByteArrayList{"apiVersion", "kind", "data", "Data", "k8s"},
                             [&begin](const QByteArray &word) { return begin.contains(word); });
     const Detection detection = detectValue(begin);
-    const bool isText = detection.format != ValueFormat::Binary && detection.content == KnownContent::None;
+    const bool isText = detection.format != ValueFormat::Binary && detection.content.isEmpty();
     return !mayBeEncoded && !mayBeObject && isText && richSummary(begin).isEmpty();
 }
 
@@ -141,7 +141,7 @@ ValueLine lineOfContent(const DecodedValue &value, const Encoding &chosen, const
     if (decoderOf(value.encoding.format).isText && isUnwrapped && detection.format != ValueFormat::Binary)
         return {Text, lineOfText(content, chosen), size};
     if (value.error && value.error->problem == DecodingProblem::Encrypted)
-        return {Binary, QString::fromLatin1(contentName(KnownContent::KubernetesEncrypted)), size};
+        return {Binary, kubernetesEncryptedName, size};
     if (value.error) {
         const DecodingProblem problem = value.error->problem;
         const bool isMisfit = !chosen.isAutomatic() && problem != DecodingProblem::TooLarge &&
@@ -149,7 +149,7 @@ ValueLine lineOfContent(const DecodedValue &value, const Encoding &chosen, const
         return {isMisfit ? Misfit : Binary, value.error->step, size};
     }
     if (value.encoding.format == "binary" || decoderOf(value.encoding.format).isText)
-        return {Binary, QString::fromLatin1(contentName(detectValue(value.layers.first()).content)), size};
+        return {Binary, detectValue(value.layers.first()).content, size};
     if (maskingRules(chosen) == nullptr)
         return {Text, lineOfDatum(value.datum, true), size};
     Datum masked = value.datum;

@@ -283,9 +283,8 @@ void ValueEditor::updateDetection()
         checked != TextSyntax::Notation && decoderOf(named.format).isText)
         named.format = decoderOfSyntax(checked).id;
     QString name = named.isAutomatic() ? QStringLiteral("…") : formatName(encodingName(named));
-    if (chosenEncoding().isAutomatic() && hasNoFormat(named) &&
-        m_document.detection().content != KnownContent::None)
-        name = QString::fromUtf8(contentName(m_document.detection().content));
+    if (chosenEncoding().isAutomatic() && hasNoFormat(named) && !m_document.detection().content.isEmpty())
+        name = m_document.detection().content;
     const QByteArray formatted = m_document.formattedEncoding().format;
     QString format = formatted == "text" || formatted == "binary" || formatted.isEmpty()
                          ? tr("Content")

@@ -15,13 +15,12 @@ private slots:
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<ValueFormat>("format");
-        QTest::addColumn<KnownContent>("content");
+        QTest::addColumn<QString>("content");
         const auto row = [](const char *name, QByteArrayView bytes, ValueFormat format,
-                            KnownContent content = KnownContent::None) {
-            QTest::newRow(name) << bytes.toByteArray() << format << content;
+                            const char *content = "") {
+            QTest::newRow(name) << bytes.toByteArray() << format << QString::fromLatin1(content);
         };
         using Format = ValueFormat;
-        using Content = KnownContent;
         row("nothing", "", Format::Empty);
         row("text", "hello", Format::Text);
         row("UTF-8", "h\xc3\xa9llo", Format::Text);
@@ -42,28 +41,26 @@ private slots:
             "ab",
             Format::Binary);
         row("invalid UTF-8", "caf\xe9", Format::Binary);
-        row("Kubernetes", QByteArrayView("k8s\0\n\x0b\n\x02v1", 10), Format::Binary,
-            Content::KubernetesProtobuf);
+        row("Kubernetes", QByteArrayView("k8s\0\n\x0b\n\x02v1", 10), Format::Binary, "Kubernetes protobuf");
         row("Kubernetes, encrypted", "k8s:enc:aescbc:v1:key1:\xff\xfe", Format::Binary,
-            Content::KubernetesEncrypted);
-        row("gzip", "\x1f\x8b\x08\x01\xff", Format::Binary, Content::Gzip);
-        row("zstd", "\x28\xb5\x2f\xfd\x01", Format::Binary, Content::Zstandard);
-        row("PNG", "\x89PNG\r\n\x1a\n", Format::Binary, Content::Png);
-        row("JPEG", "\xff\xd8\xff\xe0", Format::Binary, Content::Jpeg);
-        row("WebP", QByteArrayView("RIFF\x01\0\0\0WEBPVP8", 15), Format::Binary, Content::WebP);
-        row("CBOR", "\xd9\xd9\xf7\xa1", Format::Binary, Content::Cbor);
-        row("PEM", "-----BEGIN CERTIFICATE-----\nMII", Format::Text, Content::Pem);
-        row("XML", "<?xml version=\"1.0\"?><a/>", Format::Text, Content::Xml);
+            "Kubernetes encrypted");
+        row("gzip", "\x1f\x8b\x08\x01\xff", Format::Binary, "gzip");
+        row("zstd", "\x28\xb5\x2f\xfd\x01", Format::Binary, "Zstandard");
+        row("PNG", "\x89PNG\r\n\x1a\n", Format::Binary, "PNG");
+        row("JPEG", "\xff\xd8\xff\xe0", Format::Binary, "JPEG");
+        row("WebP", QByteArrayView("RIFF\x01\0\0\0WEBPVP8", 15), Format::Binary, "WebP");
+        row("CBOR", "\xd9\xd9\xf7\xa1", Format::Binary, "CBOR");
+        row("PEM", "-----BEGIN CERTIFICATE-----\nMII", Format::Text, "PEM");
+        row("XML", "<?xml version=\"1.0\"?><a/>", Format::Text, "XML");
     }
     void recognises()
     {
         QFETCH(QByteArray, bytes);
         QFETCH(ValueFormat, format);
-        QFETCH(KnownContent, content);
+        QFETCH(QString, content);
         const Detection detection = detectValue(bytes);
         QCOMPARE(detection.format, format);
-        QCOMPARE(detection.content, content);
-        QVERIFY(detection.whole);
+        QCOMPARE(QString(detection.content), content);
     }
 
     void looksAtTheFirstPartOfALargeValue()
@@ -71,7 +68,7 @@ private slots:
         QByteArray json("[");
         while (json.size() < 3 * detectionLimit)
             json += "\"caf\xc3\xa9\",";
-        QCOMPARE(detectValue(json), (Detection{ValueFormat::Json, KnownContent::None, false}));
+        QCOMPARE(detectValue(json).format, ValueFormat::Json);
         // The same cut at every byte of its repeating part: never in the middle of a character.
         for (int cut = 0; cut < 10; ++cut)
             QCOMPARE(detectValue(json, 1000 + cut).format, ValueFormat::Json);
@@ -79,12 +76,6 @@ private slots:
         QCOMPARE(detectValue(json).format, ValueFormat::Text);
         json[detectionLimit + 10] = '\0'; // beyond what is looked at
         QCOMPARE(detectValue(json).format, ValueFormat::Text);
-    }
-
-    void everyContentHasAName()
-    {
-        for (int content = 1; content <= int(KnownContent::Xml); ++content)
-            QVERIFY(*contentName(KnownContent(content)));
     }
 };
 
