@@ -3,13 +3,10 @@
 
 #include "core/apps/appfieldchecks.h"
 #include "core/apps/appvalues.h"
+#include "core/base/background.h"
 #include "core/query/querymatcher.h"
 #include "core/validation/opposites.h"
 #include "core/validation/shape.h"
-
-#include <QCoreApplication>
-#include <QThread>
-#include <QThreadPool>
 
 #include <algorithm>
 #include <deque>
@@ -190,18 +187,6 @@ private:
     int m_suggestions = 0;
 };
 
-/// Deletes a large analysis on a worker, because freeing its trees would stall the GUI thread.
-void releaseAnalysis(const AppAnalysis *analysis)
-{
-    const QCoreApplication *const application = QCoreApplication::instance();
-    const bool isSlow = analysis->keys.entries.size() > 500 && application &&
-                        application->thread() == QThread::currentThread();
-    if (QThreadPool *const pool = isSlow ? QThreadPool::globalInstance() : nullptr)
-        pool->start([analysis] { delete analysis; });
-    else
-        delete analysis;
-}
-
 } // namespace
 
 std::span<const Entry> AppKeys::below(const QByteArray &prefix) const
@@ -221,8 +206,8 @@ const Entry *AppKeys::find(const QByteArray &key) const
 SharedAnalysis AppAnalysis::of(AppInstallation installation, AppKeys keys, const FormatRules &rules,
                                const std::atomic<bool> *isCancelled)
 {
-    const std::shared_ptr<AppAnalysis> analysis(new AppAnalysis{std::move(installation), std::move(keys)},
-                                                releaseAnalysis);
+    const auto analysis = freedOnWorker(new AppAnalysis{std::move(installation), std::move(keys)},
+                                        [](const AppAnalysis &old) { return old.keys.entries.size() > 500; });
     Analyzer(*analysis, rules, isCancelled).run();
     return analysis;
 }

@@ -2,6 +2,7 @@
 #include "core/apps/apptable.h"
 
 #include "core/apps/appvalues.h"
+#include "core/base/background.h"
 #include "core/keys/textfilter.h"
 #include "core/query/querymatcher.h"
 #include "core/query/storedappproblems.h"
@@ -10,9 +11,6 @@
 #include "core/values/notation.h"
 #include "core/values/secretrules.h"
 #include "core/values/visibletext.h"
-
-#include <QCoreApplication>
-#include <QThreadPool>
 
 #include <cmath>
 
@@ -254,20 +252,12 @@ private:
     std::map<const Query *, QueryMatcher> m_cases;
 };
 
-/// Deletes a large table on a worker, because freeing many cells would stall the GUI thread.
-void releaseAppTable(const AppTable *table)
-{
-    if (table->rows.size() < 1'000 || QCoreApplication::closingDown())
-        delete table;
-    else
-        QThreadPool::globalInstance()->start([table] { delete table; });
-}
-
 } // namespace
 
 SharedAppTable AppTable::of(const Source &source, const std::shared_ptr<std::atomic<bool>> &isCancelled)
 {
-    const std::shared_ptr<AppTable> table(new AppTable{source}, releaseAppTable);
+    const auto table =
+        freedOnWorker(new AppTable{source}, [](const AppTable &old) { return old.rows.size() >= 1'000; });
     AppTableBuilder builder(*table, isCancelled);
     for (size_t i = 0; i < source.analysis->objects.size() && !*isCancelled; ++i)
         builder.add(source.analysis->objects[i]);

@@ -4,8 +4,10 @@
 #include <QCoreApplication>
 #include <QObject>
 #include <QPointer>
+#include <QThread>
 #include <QThreadPool>
 
+#include <memory>
 #include <utility>
 
 namespace etcdscope {
@@ -25,6 +27,21 @@ template<class Work, class Done> void inBackground(QObject *context, Work work, 
                 },
                 Qt::QueuedConnection);
         });
+}
+
+/// Takes `owned`, and returns a shared pointer that does not stall the application's thread to delete it: if
+/// that thread drops it last, a worker deletes it. `isLarge` can spare small objects the detour.
+template<class T>
+std::shared_ptr<T> freedOnWorker(T *owned, std::type_identity_t<bool (*)(const T &)> isLarge = nullptr)
+{
+    return {owned, [isLarge](T *unused) {
+                const QCoreApplication *const application = QCoreApplication::instance();
+                if (application && application->thread() == QThread::currentThread() &&
+                    !QCoreApplication::closingDown() && (!isLarge || isLarge(*unused)))
+                    QThreadPool::globalInstance()->start([unused] { delete unused; });
+                else
+                    delete unused;
+            }};
 }
 
 } // namespace etcdscope

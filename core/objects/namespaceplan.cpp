@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/objects/namespaceplan.h"
 
+#include "core/base/background.h"
 #include "core/base/chained.h"
 #include "core/base/foreachcall.h"
 #include "core/base/onworker.h"
@@ -12,7 +13,6 @@
 
 #include <QByteArrayView>
 #include <QSet>
-#include <QThreadPool>
 
 #include <algorithm>
 #include <cstddef>
@@ -26,18 +26,6 @@ namespace {
 constexpr size_t rangesAtOnce = 4;
 // A page of objects is split among workers in parts of this size, because large Pods are slow to decode.
 constexpr qsizetype objectsPerWorker = 50;
-
-/// Returns a shared pointer that deletes `value` on a worker. Freeing the objects of a large namespace on the
-/// GUI thread would stall the window.
-template<class T> std::shared_ptr<T> freedOnWorker(T value)
-{
-    return {new T(std::move(value)), [](T *unused) {
-                if (QThreadPool *const pool = QThreadPool::globalInstance())
-                    pool->start([unused] { delete unused; });
-                else // the thread pool is gone, because the application is exiting
-                    delete unused;
-            }};
-}
 
 /// What the steps of planNamespace() share. Only one thread at a time touches `entries`.
 struct NamespaceReading
@@ -81,11 +69,11 @@ struct NamespaceReading
         if (!entries.empty() && std::ranges::none_of(entries, isNamespace))
             entries.push_back(bareNamespace());
         return freedOnWorker(
-            NamespacePlan{.name = name,
-                          .at = source.at,
-                          .objects = advisedObjects(std::move(entries), source.encryptionKeys.get()),
-                          .encryptionKeys = source.encryptionKeys,
-                          .completeness = completeness});
+            new NamespacePlan{.name = name,
+                              .at = source.at,
+                              .objects = advisedObjects(std::move(entries), source.encryptionKeys.get()),
+                              .encryptionKeys = source.encryptionKeys,
+                              .completeness = completeness});
     }
 };
 
@@ -166,11 +154,11 @@ QBitArray NamespacePlan::preselectedObjects(bool withDefinitions) const
 Call<SharedPlan> planNamespace(KeyStore &store, const ObjectSource &source, const QByteArray &name,
                                std::shared_ptr<std::atomic<qint64>> objectsRead)
 {
-    const auto reading = freedOnWorker(NamespaceReading{.source = source,
-                                                        .name = name,
-                                                        .objectsRead = std::move(objectsRead),
-                                                        .relatedPaths = {namespaceObjectFolder + name},
-                                                        .completeness = store.features().completeness});
+    const auto reading = freedOnWorker(new NamespaceReading{.source = source,
+                                                            .name = name,
+                                                            .objectsRead = std::move(objectsRead),
+                                                            .relatedPaths = {namespaceObjectFolder + name},
+                                                            .completeness = store.features().completeness});
     const auto ranges = std::make_shared<std::vector<KeyRange>>();
     const auto takeFolders = [reading, ranges](const ListedFolders &folders) {
         reading->source.at = folders.at;

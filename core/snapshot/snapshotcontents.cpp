@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/snapshot/snapshotcontents.h"
 
+#include "core/base/background.h"
 #include "core/snapshot/boltlayout.h"
 #include "core/snapshot/boltreader.h"
 #include "core/snapshot/packedsnapshot.h"
@@ -8,10 +9,6 @@
 #include "core/snapshot/storedrecords.h"
 #include "core/store/sha256.h"
 #include "core/store/snapshotstream.h"
-
-#include <QCoreApplication>
-#include <QThread>
-#include <QThreadPool>
 
 #include <algorithm>
 #include <utility>
@@ -162,15 +159,7 @@ SnapshotFault::Content contentOfOtherFile(const RawFile &file)
 
 std::shared_ptr<SnapshotContents> SnapshotContents::create()
 {
-    const auto release = [](SnapshotContents *contents) {
-        const QCoreApplication *const application = QCoreApplication::instance();
-        if (application && application->thread() == QThread::currentThread() &&
-            !QCoreApplication::closingDown())
-            QThreadPool::globalInstance()->start([contents] { delete contents; });
-        else
-            delete contents;
-    };
-    return {new SnapshotContents, release};
+    return freedOnWorker(new SnapshotContents);
 }
 
 std::optional<SnapshotFault> SnapshotContents::read(const QString &path, SnapshotProgress &progress)

@@ -6,8 +6,6 @@
 #include "core/preferences/preferences.h"
 #include "core/tables/slots.h"
 
-#include <QCoreApplication>
-#include <QThreadPool>
 #include <QVariant>
 #include <QVariantList>
 
@@ -20,12 +18,8 @@ namespace {
 /// Whoever drops the contents last, a worker destroys them: 100,000 rows take some 30 ms.
 SharedContents shareContents(TableContents contents)
 {
-    return {new TableContents(std::move(contents)), [](const TableContents *old) {
-                if (old->rows.size() < 1'000 || QCoreApplication::closingDown())
-                    delete old;
-                else
-                    QThreadPool::globalInstance()->start([old] { delete old; });
-            }};
+    return freedOnWorker(new TableContents(std::move(contents)),
+                         [](const TableContents &old) { return old.rows.size() >= 1'000; });
 }
 
 } // namespace
