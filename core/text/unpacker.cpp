@@ -2,6 +2,7 @@
 #include "core/text/unpacker.h"
 
 #include <array>
+#include <lz4frame.h>
 #include <string_view>
 #include <zlib.h>
 #include <zstd.h>
@@ -12,11 +13,11 @@ namespace {
 
 using UnpackedPiece = std::array<char, 64 * 1024>;
 
-class GzipUnpacker final : public Unpacker
+class DeflateUnpacker final : public Unpacker
 {
 public:
-    GzipUnpacker() { inflateInit2(&m_stream, MAX_WBITS + 16); }
-    ~GzipUnpacker() override { inflateEnd(&m_stream); }
+    explicit DeflateUnpacker(int window) { inflateInit2(&m_stream, window); }
+    ~DeflateUnpacker() override { inflateEnd(&m_stream); }
 
     bool unpack(QByteArrayView &input, QByteArray &output) override
     {
@@ -33,7 +34,9 @@ public:
         m_isAtStreamEnd = state == Z_STREAM_END;
         if (m_isAtStreamEnd)
             inflateReset(&m_stream);
-        return state == Z_OK || state == Z_STREAM_END || state == Z_BUF_ERROR;
+        if (state != Z_OK && state != Z_STREAM_END && state != Z_BUF_ERROR)
+            m_damage = m_stream.msg ? m_stream.msg : zError(state);
+        return !m_damage;
     }
 
 private:
@@ -56,11 +59,37 @@ public:
         input = input.sliced(qsizetype(in.pos));
         output.append(piece.data(), qsizetype(out.pos));
         m_isAtStreamEnd = state == 0;
-        return !ZSTD_isError(state);
+        m_damage = ZSTD_isError(state) ? ZSTD_getErrorName(state) : nullptr;
+        return !m_damage;
     }
 
 private:
     ZSTD_DCtx *const m_context = ZSTD_createDCtx();
+};
+
+class Lz4Unpacker final : public Unpacker
+{
+public:
+    Lz4Unpacker() { LZ4F_createDecompressionContext(&m_context, LZ4F_VERSION); }
+    ~Lz4Unpacker() override { LZ4F_freeDecompressionContext(m_context); }
+
+    bool unpack(QByteArrayView &input, QByteArray &output) override
+    {
+        if (m_isAtStreamEnd && input.isEmpty())
+            return true;
+        UnpackedPiece piece;
+        size_t read = input.size();
+        size_t written = piece.size();
+        const size_t state = LZ4F_decompress(m_context, piece.data(), &written, input.data(), &read, nullptr);
+        input = input.sliced(qsizetype(read));
+        output.append(piece.data(), qsizetype(written));
+        m_isAtStreamEnd = state == 0;
+        m_damage = LZ4F_isError(state) ? LZ4F_getErrorName(state) : nullptr;
+        return !m_damage;
+    }
+
+private:
+    LZ4F_dctx *m_context = nullptr;
 };
 
 } // namespace
@@ -95,7 +124,11 @@ QString packingOf(QByteArrayView start)
 std::unique_ptr<Unpacker> Unpacker::of(const QString &packing)
 {
     if (packing == QLatin1String("gzip"))
-        return std::make_unique<GzipUnpacker>();
+        return std::make_unique<DeflateUnpacker>(MAX_WBITS + 16);
+    if (packing == QLatin1String("zlib"))
+        return std::make_unique<DeflateUnpacker>(MAX_WBITS);
+    if (packing == QLatin1String("lz4"))
+        return std::make_unique<Lz4Unpacker>();
     if (packing == QLatin1String("zstd"))
         return std::make_unique<ZstdUnpacker>();
     return nullptr;

@@ -11,7 +11,7 @@ namespace etcdscope {
 /// Names the compression or archive format that begins with `start`, such as "gzip" or "zip"; empty if none.
 [[nodiscard]] QString packingOf(QByteArrayView start);
 
-/// Decompresses gzip or zstd piece by piece. The input may be several compressed files, concatenated.
+/// Decompresses piece by piece. The input may be several compressed streams, concatenated.
 class Unpacker
 {
     Q_DISABLE_COPY_MOVE(Unpacker)
@@ -19,7 +19,7 @@ class Unpacker
 public:
     virtual ~Unpacker() = default;
 
-    /// Returns null unless `packing` is "gzip" or "zstd".
+    /// Returns null unless `packing` is "gzip", "zlib", "zstd" or "lz4".
     [[nodiscard]] static std::unique_ptr<Unpacker> of(const QString &packing);
 
     /// Consumes bytes from the front of `input`, and appends at most 64 KiB to `output`. Another call may
@@ -27,11 +27,14 @@ public:
     [[nodiscard]] virtual bool unpack(QByteArrayView &input, QByteArray &output) = 0;
     /// Whether a compressed stream has just ended, so that the input may end here without being truncated.
     [[nodiscard]] bool isAtStreamEnd() const { return m_isAtStreamEnd; }
+    /// The library's English words for the damage, after unpack() has returned false.
+    [[nodiscard]] QString damage() const { return QString::fromLatin1(m_damage); }
 
 protected:
     Unpacker() = default;
 
     bool m_isAtStreamEnd = false;
+    const char *m_damage = nullptr;
 };
 
 } // namespace etcdscope

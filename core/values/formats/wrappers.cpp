@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/crc32c.h"
+#include "core/text/unpacker.h"
 #include "core/values/formats/formats.h"
 
 #include <QByteArrayList>
@@ -8,12 +9,10 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
-#include <functional>
 #include <memory>
 #include <span>
 #include <string>
 
-#include <QScopeGuard>
 #include <bit>
 #include <cstring>
 #include <lz4frame.h>
@@ -25,62 +24,30 @@ namespace etcdscope {
 
 namespace {
 
-/// What one call of a streaming decompressor has done.
-struct Inflated
-{
-    size_t read = 0;
-    size_t written = 0;
-    bool isAtFrameEnd = false;
-    const char *error = nullptr;
-};
-
 /// Decompresses frames that follow each other, piece by piece. The size that a frame claims is never
 /// believed.
-QByteArray inflateFrames(Coding &coding,
-                         const std::function<Inflated(QByteArrayView input, std::span<char> output)> &step)
+QByteArray unpackFrames(Coding &coding, const char *packing)
 {
+    const std::unique_ptr<Unpacker> unpacker = Unpacker::of(QLatin1String(packing));
     QByteArray content;
-    std::array<char, 32 * 1024> piece;
-    for (qsizetype at = 0; coding.ok();) {
-        const Inflated done = step(QByteArrayView(coding.source).sliced(at), piece);
-        at += qsizetype(done.read);
-        if (done.error)
-            coding.fail(DecodingProblem::Malformed, at, QString::fromLatin1(done.error));
-        else if (done.read == 0 && done.written == 0)
+    for (QByteArrayView rest = coding.source;
+         coding.ok() && !(unpacker->isAtStreamEnd() && rest.isEmpty());) {
+        const qsizetype unread = rest.size();
+        const qsizetype written = content.size();
+        const bool isIntact = unpacker->unpack(rest, content);
+        const qsizetype at = coding.source.size() - rest.size();
+        if (!isIntact)
+            coding.fail(DecodingProblem::Malformed, at, unpacker->damage());
+        else if (rest.size() == unread && content.size() == written)
             coding.fail(DecodingProblem::UnexpectedEnd, at);
-        else if (coding.admit(0, at, qsizetype(done.written)))
-            content.append(piece.data(), qsizetype(done.written));
-        if (done.isAtFrameEnd && at == coding.source.size())
-            break;
+        else
+            (void)coding.admit(0, at, content.size() - written);
     }
     return content;
 }
 
 constexpr int zlibWindow = MAX_WBITS;
 constexpr int gzipWindow = MAX_WBITS + 16;
-
-void setBuffers(z_stream &stream, QByteArrayView input, std::span<char> output)
-{
-    stream.next_in = reinterpret_cast<Bytef *>(const_cast<char *>(input.data()));
-    stream.avail_in = uInt(input.size());
-    stream.next_out = reinterpret_cast<Bytef *>(output.data());
-    stream.avail_out = uInt(output.size());
-}
-
-template<int window> QByteArray unwrapDeflate(Coding &coding)
-{
-    z_stream stream{};
-    inflateInit2(&stream, window);
-    const auto release = qScopeGuard([&stream] { inflateEnd(&stream); });
-    return inflateFrames(coding, [&stream](QByteArrayView input, std::span<char> output) {
-        setBuffers(stream, input, output);
-        const int state = inflate(&stream, Z_NO_FLUSH);
-        if (state == Z_STREAM_END)
-            inflateReset(&stream);
-        return Inflated{size_t(input.size()) - stream.avail_in, output.size() - stream.avail_out,
-                        state == Z_STREAM_END, state == Z_NEED_DICT ? zError(state) : stream.msg};
-    });
-}
 
 template<int window> QByteArray wrapDeflate(const QByteArray &content, const QByteArray &former)
 {
@@ -93,7 +60,10 @@ template<int window> QByteArray wrapDeflate(const QByteArray &content, const QBy
     z_stream stream{};
     deflateInit2(&stream, level, Z_DEFLATED, window, 8, Z_DEFAULT_STRATEGY);
     QByteArray bytes(qsizetype(deflateBound(&stream, uLong(content.size()))), '\0');
-    setBuffers(stream, content, {bytes.data(), size_t(bytes.size())});
+    stream.next_in = reinterpret_cast<Bytef *>(const_cast<char *>(content.data()));
+    stream.avail_in = uInt(content.size());
+    stream.next_out = reinterpret_cast<Bytef *>(bytes.data());
+    stream.avail_out = uInt(bytes.size());
     deflate(&stream, Z_FINISH);
     bytes.chop(stream.avail_out);
     deflateEnd(&stream);
@@ -105,37 +75,12 @@ template<int window> QByteArray wrapDeflate(const QByteArray &content, const QBy
     return bytes;
 }
 
-QByteArray unwrapZstd(Coding &coding)
-{
-    const std::unique_ptr<ZSTD_DCtx, size_t (*)(ZSTD_DCtx *)> context(ZSTD_createDCtx(), ZSTD_freeDCtx);
-    return inflateFrames(coding, [&context](QByteArrayView input, std::span<char> output) {
-        ZSTD_inBuffer in{input.data(), size_t(input.size()), 0};
-        ZSTD_outBuffer out{output.data(), output.size(), 0};
-        const size_t state = ZSTD_decompressStream(context.get(), &out, &in);
-        return Inflated{in.pos, out.pos, state == 0,
-                        ZSTD_isError(state) ? ZSTD_getErrorName(state) : nullptr};
-    });
-}
-
 QByteArray wrapZstd(const QByteArray &content, const QByteArray &)
 {
     QByteArray bytes(qsizetype(ZSTD_compressBound(content.size())), '\0');
     bytes.resize(qsizetype(
         ZSTD_compress(bytes.data(), bytes.size(), content.data(), content.size(), ZSTD_CLEVEL_DEFAULT)));
     return bytes;
-}
-
-QByteArray unwrapLz4(Coding &coding)
-{
-    LZ4F_dctx *context = nullptr;
-    LZ4F_createDecompressionContext(&context, LZ4F_VERSION);
-    const auto release = qScopeGuard([context] { LZ4F_freeDecompressionContext(context); });
-    return inflateFrames(coding, [context](QByteArrayView input, std::span<char> output) {
-        size_t read = input.size();
-        size_t written = output.size();
-        const size_t state = LZ4F_decompress(context, output.data(), &written, input.data(), &read, nullptr);
-        return Inflated{read, written, state == 0, LZ4F_isError(state) ? LZ4F_getErrorName(state) : nullptr};
-    });
 }
 
 QByteArray wrapLz4(const QByteArray &content, const QByteArray &)
@@ -269,19 +214,19 @@ std::span<const ValueWrapper> valueWrappers()
 {
     static constexpr ValueWrapper wrappers[] = {
         {"gzip", "gzip", [](const QByteArray &bytes) { return surelyIf(bytes.startsWith("\x1f\x8b\x08")); },
-         unwrapDeflate<gzipWindow>, wrapDeflate<gzipWindow>},
+         [](Coding &coding) { return unpackFrames(coding, "gzip"); }, wrapDeflate<gzipWindow>},
         {"zlib", "zlib",
          [](const QByteArray &bytes) {
              return bytes.startsWith("x\x9c") ? surelyIf(true)
                                               : maybeIf(bytes.size() > 6 && bytes[0] == 'x' &&
                                                         (0x7800 + uchar(bytes[1])) % 31 == 0);
          },
-         unwrapDeflate<zlibWindow>, wrapDeflate<zlibWindow>},
+         [](Coding &coding) { return unpackFrames(coding, "zlib"); }, wrapDeflate<zlibWindow>},
         {"zstd", "zstd",
-         [](const QByteArray &bytes) { return surelyIf(bytes.startsWith("\x28\xb5\x2f\xfd")); }, unwrapZstd,
-         wrapZstd},
+         [](const QByteArray &bytes) { return surelyIf(bytes.startsWith("\x28\xb5\x2f\xfd")); },
+         [](Coding &coding) { return unpackFrames(coding, "zstd"); }, wrapZstd},
         {"lz4", "LZ4", [](const QByteArray &bytes) { return surelyIf(bytes.startsWith("\x04\x22\x4d\x18")); },
-         unwrapLz4, wrapLz4},
+         [](Coding &coding) { return unpackFrames(coding, "lz4"); }, wrapLz4},
         {"snappy", "Snappy", recogniseSnappy, unwrapSnappy, wrapSnappy},
         {"base64", "Base64",
          [](const QByteArray &bytes) {
