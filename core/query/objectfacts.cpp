@@ -9,7 +9,7 @@
 #include "core/query/fieldfinder.h"
 #include "core/query/fieldtree.h"
 #include "core/query/queriedvalue.h"
-#include "core/query/queryparser.h"
+#include "core/validation/opposites.h"
 #include "core/values/encryption.h"
 #include "core/values/kubernetesobject.h"
 
@@ -152,7 +152,7 @@ QStringList kindsNear(const QString &typed, bool matchCase, const FieldCatalog &
     for (const QString &kind : kinds) {
         const QString lower = kind.toLower();
         const bool isShortened = wanted.size() > 3 && lower != wanted && lower.startsWith(wanted);
-        const qsizetype edits = isShortened ? 1 : querysyntax::editsBetween(wanted, lower);
+        const qsizetype edits = isShortened ? 1 : typosBetween(wanted.toUtf8(), lower.toUtf8(), fewest);
         if (edits < fewest)
             nearest.clear();
         if (edits <= fewest) {

@@ -6,6 +6,7 @@
 #include "core/query/querynumber.h"
 #include "core/query/querysyntax.h"
 #include "core/text/typednumbers.h"
+#include "core/validation/opposites.h"
 
 #include <algorithm>
 #include <array>
@@ -28,7 +29,7 @@ QString factNear(const QString &typed)
         // A common prefix counts as one edit, so that etcdctl's "@mod_revision" suggests @modified.
         const qsizetype edits = typed.size() > 2 && (fact.startsWith(typed) || typed.startsWith(fact.left(4)))
                                     ? 1
-                                    : editsBetween(typed, fact);
+                                    : typosBetween(typed.toUtf8(), fact.toUtf8(), fewest);
         if (edits < fewest) {
             fewest = edits;
             nearest = fact;
@@ -390,20 +391,6 @@ private:
 };
 
 } // namespace
-
-qsizetype editsBetween(QStringView one, QStringView other)
-{
-    std::vector<qsizetype> row(size_t(other.size()) + 1);
-    std::iota(row.begin(), row.end(), 0);
-    for (const QChar c : one) {
-        qsizetype diagonal = row[0]++;
-        for (size_t i = 1; i < row.size(); ++i) {
-            const qsizetype replaced = diagonal + (c == other[qsizetype(i) - 1] ? 0 : 1);
-            diagonal = std::exchange(row[i], std::min({replaced, row[i] + 1, row[i - 1] + 1}));
-        }
-    }
-    return row.back();
-}
 
 ParsedCondition parseCondition(const QueryText &text)
 {

@@ -43,7 +43,4 @@ struct ParsedCondition
 /// Returns the compile error of a regex, if it has one. The span is the character at the error.
 [[nodiscard]] std::optional<QueryMistake> expressionMistake(const QString &pattern);
 
-/// The Levenshtein distance.
-[[nodiscard]] qsizetype editsBetween(QStringView one, QStringView other);
-
 } // namespace etcdscope::querysyntax
