@@ -182,12 +182,13 @@ void ValueFinder::search(Replace replace)
     if (m_text) {
         searchText(replace);
     } else if (m_hex) {
-        const QByteArray bytes = fromPrintable(needle);
-        m_search = onWorker(
-            this, [bytes, data = m_hex->data()] { return occurrencesOf(bytes, data, mostFound); },
-            [this, length = bytes.size()](std::vector<qsizetype> offsets) {
-                found({}, std::move(offsets), length);
-            });
+        const auto find = [bytes = fromPrintable(needle), data = m_hex->data()] {
+            std::vector<TextStretch> stretches;
+            for (const qsizetype offset : occurrencesOf(bytes, data, mostFound))
+                stretches.push_back({int(offset), int(offset + bytes.size())});
+            return stretches;
+        };
+        m_search = onWorker(this, find, [this](std::vector<TextStretch> all) { found(std::move(all)); });
     }
 }
 
@@ -202,7 +203,7 @@ void ValueFinder::searchText(Replace replace)
     if (replacer->mistake())
         replace = Replace::None;
     if (replacer->mistake() && !replacer->mistake()->isInReplacement) {
-        found({}, {}, 0);
+        found({});
         m_bar.setResult({}, false);
         return;
     }
@@ -226,7 +227,7 @@ void ValueFinder::takeMatches(const TextReplacer::Matches &matches, Replace repl
     stretches.reserve(matches.items.size());
     for (const TextReplacement &match : matches.items)
         stretches.push_back({int(match.from), int(match.to)});
-    found(std::move(stretches), {}, 0);
+    found(std::move(stretches));
     if (matches.status == TextReplacer::Status::TooSlow) {
         m_bar.setResult({}, false);
         m_bar.setProblem(tr("The regular expression timed out."));
@@ -256,11 +257,9 @@ void ValueFinder::replaceCurrent(const std::vector<TextReplacement> &matches)
     search();
 }
 
-void ValueFinder::found(std::vector<TextStretch> stretches, std::vector<qsizetype> offsets, qsizetype length)
+void ValueFinder::found(std::vector<TextStretch> stretches)
 {
     m_stretches = std::move(stretches);
-    m_offsets = std::move(offsets);
-    m_length = length;
     // The decoded text, or the rest of a large one, arrives after showHit().
     if (m_showsHit && m_move == Move::None && m_text && m_text->textCursor().atStart() &&
         !m_text->document()->isUndoAvailable() && !m_text->document()->isRedoAvailable())
@@ -271,33 +270,28 @@ void ValueFinder::found(std::vector<TextStretch> stretches, std::vector<qsizetyp
     move();
 }
 
-/// The first match at or after a position or offset.
-qsizetype ValueFinder::firstFrom(qsizetype here) const
-{
-    return m_text ? std::ranges::lower_bound(m_stretches, here, {}, &TextStretch::from) - m_stretches.begin()
-                  : std::ranges::lower_bound(m_offsets, here) - m_offsets.begin();
-}
-
 void ValueFinder::move()
 {
     const Move how = std::exchange(m_move, Move::None);
     const qsizetype here = m_text  ? m_text->textCursor().selectionStart()
                            : m_hex ? m_hex->selectionStart()
                                    : 0;
-    const qsizetype first = firstFrom(here);
+    const qsizetype first =
+        std::ranges::lower_bound(m_stretches, here, {}, &TextStretch::from) - m_stretches.begin();
     const bool selected =
         m_text ? first < count() && m_text->textCursor().selectionEnd() == m_stretches[size_t(first)].to
                : m_hex && m_hex->selectionLength() > 0;
-    const bool onIt = selected && first < count() && startOf(first) == here;
+    const bool onIt = selected && first < count() && m_stretches[size_t(first)].from == here;
     if (how == Move::None) {
         m_current = onIt ? first : -1; // a search in another text, which may still be coming
     } else if (count() > 0) {
         const qsizetype step = how == Move::Previous ? -1 : how == Move::Next && onIt ? 1 : 0;
         m_current = (first + step + count()) % count();
+        const TextStretch match = m_stretches[size_t(m_current)];
         if (m_text)
-            m_text->select(m_stretches[size_t(m_current)]);
+            m_text->select(match);
         else if (m_hex)
-            m_hex->select(m_offsets[size_t(m_current)], m_offsets[size_t(m_current)] + m_length);
+            m_hex->select(match.from, match.to);
         m_selectedMatch = m_text ? m_text->textCursor() : QTextCursor();
     }
     showResult();
@@ -324,23 +318,12 @@ void ValueFinder::showResult()
     }
 }
 
-qsizetype ValueFinder::count() const
-{
-    return qsizetype(m_text ? m_stretches.size() : m_offsets.size());
-}
-
-qsizetype ValueFinder::startOf(qsizetype index) const
-{
-    return m_text ? m_stretches[size_t(index)].from : m_offsets[size_t(index)];
-}
-
 void ValueFinder::clear()
 {
     cancelSearch();
     m_bar.setProblem(markMistake({}, m_bar.searchField(), m_bar.replacementField()));
     m_pause.stop();
     m_stretches.clear();
-    m_offsets.clear();
     m_current = -1;
     if (m_text)
         m_text->setMarks({});

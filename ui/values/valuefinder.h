@@ -66,12 +66,10 @@ private:
     void takeMatches(const TextReplacer::Matches &matches, Replace replace);
     void replaceCurrent(const std::vector<TextReplacement> &matches);
     void updateRefusal();
-    void found(std::vector<TextStretch> stretches, std::vector<qsizetype> offsets, qsizetype length);
+    void found(std::vector<TextStretch> stretches);
     void move();
     void showResult();
-    [[nodiscard]] qsizetype count() const;
-    [[nodiscard]] qsizetype startOf(qsizetype index) const;
-    [[nodiscard]] qsizetype firstFrom(qsizetype here) const;
+    [[nodiscard]] qsizetype count() const { return std::ssize(m_stretches); }
     void clear();
 
     FindBar &m_bar;
@@ -82,9 +80,7 @@ private:
     std::shared_ptr<std::atomic<bool>> m_isCancelled; // of m_search
     std::optional<qsizetype> m_replaced;              // by Replace All; shown until the next search or edit
     Move m_move = Move::None;                         // when the search is done
-    std::vector<TextStretch> m_stretches;
-    std::vector<qsizetype> m_offsets; // in hex
-    qsizetype m_length = 0;           // in hex
+    std::vector<TextStretch> m_stretches;             // the matches; in hex, they count bytes
     QTextCursor m_selectedMatch;
     qsizetype m_current = -1;
     bool m_showsHit = false;
