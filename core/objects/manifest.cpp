@@ -88,14 +88,6 @@ void putMembersFirst(Datum &map, std::initializer_list<std::string_view> names)
     }
 }
 
-/// Whether `datum` is a Secret or contains one at any depth, as a template can.
-bool hasSecretInside(const Datum &datum)
-{
-    const bool isSecret = memberAt(datum, {"kind"}).text == "Secret" &&
-                          (datum.find("metadata") || datum.find("data") || datum.find("stringData"));
-    return isSecret || std::ranges::any_of(datum.items, hasSecretInside);
-}
-
 /// An upper bound for the size in bytes of `datum` as kubectl's JSON.
 qsizetype kubectlJsonSize(const Datum &datum)
 {
@@ -127,7 +119,7 @@ Manifest manifestOf(Datum object, BoundVolume volume, const Datum *definition)
     putMembersFirst(object, {"apiVersion", "kind", "metadata", "type"});
     if (Datum *const metadata = writableMember(object, "metadata"))
         putMembersFirst(*metadata, {"name", "namespace"});
-    manifest.isSecret = hasSecretInside(object);
+    manifest.isSecret = holdsSecretObject(object);
     manifest.isFromHelm =
         !memberAt(object, {"metadata", "annotations", "meta.helm.sh/release-name"}).text.empty();
     manifest.needsServerSide =

@@ -43,11 +43,6 @@ bool isSecretObject(const Datum &datum)
     return hasSecretKind && (datum.find("metadata") || datum.find("data") || datum.find("stringData"));
 }
 
-bool holdsSecretObject(const Datum &datum)
-{
-    return isSecretObject(datum) || std::ranges::any_of(datum.items, holdsSecretObject);
-}
-
 bool mayBeSecretObject(const QByteArray &value, const Encoding &encoding)
 {
     const auto isWrappedIn = [&value](const ValueWrapper &wrapper) {
@@ -506,6 +501,11 @@ Encoding withoutSecretRules(Encoding encoding)
 {
     encoding.secrets.reset();
     return encoding;
+}
+
+bool holdsSecretObject(const Datum &datum)
+{
+    return isSecretObject(datum) || std::ranges::any_of(datum.items, holdsSecretObject);
 }
 
 bool mayBeSecret(const QByteArray &value, const Encoding &encoding)

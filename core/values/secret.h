@@ -37,6 +37,8 @@ inline constexpr char changedSecretMark[] = "‹changed›";
 
 /// False if the value certainly has nothing to mask. Quick enough for the GUI thread.
 [[nodiscard]] bool mayBeSecret(const QByteArray &value, const Encoding &encoding = {});
+/// Whether `datum` is a Kubernetes Secret or contains one at any depth, as a list or a template can.
+[[nodiscard]] bool holdsSecretObject(const Datum &datum);
 
 /// Returns the object with masks, if the value is a Kubernetes Secret.
 [[nodiscard]] std::optional<Datum> maskedSecret(const QByteArray &value, const Encoding &encoding = {},
