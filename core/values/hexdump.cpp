@@ -21,14 +21,7 @@ void appendByte(QString &text, uchar byte)
 
 QString hexText(QByteArrayView bytes)
 {
-    QString text;
-    text.reserve(bytes.size() * 3);
-    for (const char c : bytes) {
-        if (!text.isEmpty())
-            text += u' ';
-        appendByte(text, uchar(c));
-    }
-    return text;
+    return QString::fromLatin1(bytes.toByteArray().toHex(' '));
 }
 
 std::optional<QByteArray> fromHexText(QStringView text)
