@@ -6,13 +6,10 @@
 #include "core/keys/livefeed.h"
 #include "core/maintenance/maintenancerun.h"
 #include "core/session/session.h"
-#include "core/timeline/clusterobserver.h"
-#include "core/timeline/timelinekeeper.h"
 #include "core/timeline/timelinestore.h"
 #include "core/timeline/writeobserver.h"
 
 #include <QDateTime>
-#include <QTimer>
 
 #include <algorithm>
 #include <optional>
@@ -47,219 +44,178 @@ std::optional<TimelineEvent::Kind> eventKindOf(MemberChange::Kind kind)
 
 } // namespace
 
-class TimelineRecorder::Private final
-{
-public:
-    Private(TimelineRecorder &recorder, Session &ofSession, SessionUsage *usage, TimelineStore *ofTimeline)
-        : q(recorder)
-        , session(ofSession)
-        , link(*ofSession.firstLink())
-        , feed(link.keys().feed())
-        , monitor(*ofSession.monitor())
-        , store(ofTimeline)
-    {
-        if (store)
-            connectStore();
-        connectMonitor();
-        connectFeed();
-        connectOwnRequests();
-        connect(&session.jobs(), &JobList::changed, &q, [this] { reportMaintenanceSteps(); });
-        // Observe the writes last, so that the ClusterObserver is told of a restore first.
-        writes = observeWrites(session, timeline, usage);
-    }
-
-    void connectStore()
-    {
-        keeper.emplace(*store, timeline, observer, link.keys());
-        connect(store, &TimelineStore::savingToDiskChanged, &q, &TimelineRecorder::savingToDiskChanged);
-        connect(&*keeper, &TimelineKeeper::savedTimelineLoaded, &q, [this] { passStateToObserver(); });
-        connect(&*keeper, &TimelineKeeper::clusterRestoredOrReplaced, &q,
-                [this](const HistoryWitness &witness) {
-                    observer.recordRestore(witness.revision, witness.seenAt, presentMoment());
-                    emit q.clusterRestoredOrReplaced();
-                    scheduleConfirmation();
-                });
-    }
-
-    void connectMonitor()
-    {
-        connect(&monitor, &ClusterMonitor::changed, &q, [this] { passStateToObserver(); });
-        connect(&monitor, &ClusterMonitor::recorded, &q, [this] { passStateToObserver(); });
-        confirming.setSingleShot(true);
-        connect(&confirming, &QTimer::timeout, &q, [this] {
-            if (session.state() != Session::State::Open || !observer.needsConfirmingPoll())
-                return;
-            confirmedAt = steadyNow();
-            monitor.confirm();
-        });
-        const auto followSession = [this] { monitor.setActive(session.state() == Session::State::Open); };
-        connect(&session, &Session::stateChanged, &q, followSession);
-        followSession();
-    }
-
-    void connectFeed()
-    {
-        // Copy the feed's revision for the Restored event: the feed resets it before historyReplaced().
-        connect(&feed, &LiveFeed::positionChanged, &q, [this] { rememberLivePosition(); });
-        connect(&feed, &LiveFeed::stateChanged, &q, [this] { rememberLivePosition(); });
-        connect(&feed, &LiveFeed::historyReplaced, &q, [this] {
-            if (keeper)
-                keeper->dropEarlierRevisions();
-            observer.recordRestore(liveRevision, liveAt, presentMoment());
-            scheduleConfirmation();
-        });
-        rememberLivePosition();
-    }
-
-    void rememberLivePosition()
-    {
-        if (feed.state() != LiveFeed::State::Live && !feed.isPolling())
-            return;
-        liveRevision = feed.position().value;
-        liveAt = QDateTime::currentMSecsSinceEpoch() - std::max(link.silence(), feed.staleFor());
-    }
-
-    void connectOwnRequests()
-    {
-        connect(&monitor, &ClusterMonitor::changeSent, &q, [this](const MemberChange &change) {
-            const std::optional<TimelineEvent::Kind> kind = eventKindOf(change.kind);
-            isRequestExpected = kind.has_value();
-            if (kind) {
-                observer.expectOwnChange({.kind = *kind,
-                                          .memberId = change.adds() ? 0 : change.id,
-                                          .peerUrls = change.adds() ? change.peerUrls : QStringList(),
-                                          .sentAt = presentMoment().wall});
-            }
-        });
-        connect(&monitor, &ClusterMonitor::alarmSent, &q, [this](const Alarm &alarm, bool isRaised) {
-            isRequestExpected = true;
-            expectAlarm(QString::fromLatin1(alarm.kind), isRaised);
-        });
-        connect(&monitor, &ClusterMonitor::requestRefused, &q, [this] {
-            if (std::exchange(isRequestExpected, false))
-                observer.dropLastExpectedChange();
-        });
-    }
-
-    void expectAlarm(const QString &kind, bool isRaised)
-    {
-        observer.expectOwnChange(
-            {.kind = isRaised ? TimelineEvent::Kind::AlarmRaised : TimelineEvent::Kind::AlarmCleared,
-             .alarm = kind,
-             .sentAt = presentMoment().wall});
-    }
-
-    void reportMaintenanceSteps()
-    {
-        using enum MaintenanceStep::State;
-        const MaintenanceStep *active = nullptr;
-        std::optional<qint64> freed;
-        const auto jobs = session.jobs().all();
-        for (Job *job : jobs) {
-            const auto *const run = qobject_cast<MaintenanceRun *>(job);
-            for (size_t i = 0; run && i < run->plan().steps.size(); ++i) {
-                const MaintenanceStep &step = run->plan().steps[i];
-                if (run->isActive() && (step.state == Working || step.state == Recovering))
-                    active = &step;
-                else if (&step == workingStep && step.state == Done)
-                    freed = step.sizeAfter > 0 ? step.sizeBefore - step.sizeAfter : 0;
-                else if (&step == workingStep && step.kind == MaintenanceStep::Kind::Disarm)
-                    dropFailedDisarmRequest(step);
-            }
-        }
-        if (std::exchange(workingStep, active) == active)
-            return;
-        if (defragmented != 0)
-            observer.endDefragmentation(std::exchange(defragmented, 0), freed, presentMoment());
-        if (active && active->kind == MaintenanceStep::Kind::Defragment)
-            observer.beginDefragmentation(defragmented = active->memberId, presentMoment());
-        else if (active && active->kind == MaintenanceStep::Kind::Disarm)
-            expectAlarm(QStringLiteral("NOSPACE"), false);
-    }
-
-    void dropFailedDisarmRequest(const MaintenanceStep &step)
-    {
-        if (step.error && !step.error->mayHaveHappened())
-            observer.dropLastExpectedChange();
-    }
-
-    void passStateToObserver()
-    {
-        if (session.state() != Session::State::Open || (keeper && !keeper->isLoaded()))
-            return;
-        rememberLivePosition();
-        const StorePulse &pulse = link.pulse();
-        const bool answers = (pulse.status() || pulse.refusal()) && !pulse.error() &&
-                             pulse.silence() <= StorePulse::longestSilence;
-        observer.addState(
-            monitor.state(), presentMoment(),
-            {.answers = answers, .revision = feed.state() == LiveFeed::State::Live ? liveRevision : 0});
-        if (keeper && observer.hasSeenRestoreBeforeFeed())
-            keeper->dropEarlierRevisions();
-        scheduleConfirmation();
-    }
-
-    void scheduleConfirmation()
-    {
-        constexpr qint64 interval = 800; // the least time between two extra polls, in milliseconds
-        if (observer.needsConfirmingPoll() && !confirming.isActive())
-            confirming.start(int(std::max<qint64>(20, confirmedAt + interval - steadyNow())));
-    }
-
-    TimelineRecorder &q;
-    Session &session;
-    Link &link;
-    LiveFeed &feed;
-    ClusterMonitor &monitor;
-    TimelineStore *const store; // null = the timeline is not saved
-    Timeline timeline;
-    LogSet logs;
-    ClusterObserver observer{timeline};
-    std::optional<TimelineKeeper> keeper;
-    std::unique_ptr<QObject> writes; // after `keeper`, so it is destroyed before keeper's last save
-    QTimer confirming;
-    qint64 confirmedAt = 0;
-    qint64 liveRevision = 0;
-    qint64 liveAt = 0;
-    const MaintenanceStep *workingStep = nullptr; // only compared, never dereferenced: it may dangle
-    quint64 defragmented = 0;
-    bool isRequestExpected = false;
-};
-
 TimelineRecorder::TimelineRecorder(Session &session, SessionUsage *usage, TimelineStore *store)
-    : d(std::make_unique<Private>(*this, session, usage, store))
+    : m_session(session)
+    , m_link(*session.firstLink())
+    , m_feed(m_link.keys().feed())
+    , m_monitor(*session.monitor())
+    , m_store(store)
 {
+    if (m_store)
+        connectStore();
+    connectMonitor();
+    connectFeed();
+    connectOwnRequests();
+    connect(&m_session.jobs(), &JobList::changed, this, [this] { reportMaintenanceSteps(); });
+    // Observe the writes last, so that the ClusterObserver is told of a restore first.
+    m_writes = observeWrites(m_session, m_timeline, usage);
 }
 
-TimelineRecorder::~TimelineRecorder() = default;
-
-Timeline &TimelineRecorder::timeline()
+void TimelineRecorder::connectStore()
 {
-    return d->timeline;
+    m_keeper.emplace(*m_store, m_timeline, m_observer, m_link.keys());
+    connect(m_store, &TimelineStore::savingToDiskChanged, this, &TimelineRecorder::savingToDiskChanged);
+    connect(&*m_keeper, &TimelineKeeper::savedTimelineLoaded, this, [this] { passStateToObserver(); });
+    connect(&*m_keeper, &TimelineKeeper::clusterRestoredOrReplaced, this,
+            [this](const HistoryWitness &witness) {
+                m_observer.recordRestore(witness.revision, witness.seenAt, presentMoment());
+                emit clusterRestoredOrReplaced();
+                scheduleConfirmation();
+            });
 }
 
-LogSet &TimelineRecorder::logs()
+void TimelineRecorder::connectMonitor()
 {
-    return d->logs;
+    connect(&m_monitor, &ClusterMonitor::changed, this, [this] { passStateToObserver(); });
+    connect(&m_monitor, &ClusterMonitor::recorded, this, [this] { passStateToObserver(); });
+    m_confirming.setSingleShot(true);
+    connect(&m_confirming, &QTimer::timeout, this, [this] {
+        if (m_session.state() != Session::State::Open || !m_observer.needsConfirmingPoll())
+            return;
+        m_confirmedAt = steadyNow();
+        m_monitor.confirm();
+    });
+    const auto followSession = [this] { m_monitor.setActive(m_session.state() == Session::State::Open); };
+    connect(&m_session, &Session::stateChanged, this, followSession);
+    followSession();
+}
+
+void TimelineRecorder::connectFeed()
+{
+    // Copy the feed's revision for the Restored event: the feed resets it before historyReplaced().
+    connect(&m_feed, &LiveFeed::positionChanged, this, [this] { rememberLivePosition(); });
+    connect(&m_feed, &LiveFeed::stateChanged, this, [this] { rememberLivePosition(); });
+    connect(&m_feed, &LiveFeed::historyReplaced, this, [this] {
+        if (m_keeper)
+            m_keeper->dropEarlierRevisions();
+        m_observer.recordRestore(m_liveRevision, m_liveAt, presentMoment());
+        scheduleConfirmation();
+    });
+    rememberLivePosition();
+}
+
+void TimelineRecorder::rememberLivePosition()
+{
+    if (m_feed.state() != LiveFeed::State::Live && !m_feed.isPolling())
+        return;
+    m_liveRevision = m_feed.position().value;
+    m_liveAt = QDateTime::currentMSecsSinceEpoch() - std::max(m_link.silence(), m_feed.staleFor());
+}
+
+void TimelineRecorder::connectOwnRequests()
+{
+    connect(&m_monitor, &ClusterMonitor::changeSent, this, [this](const MemberChange &change) {
+        const std::optional<TimelineEvent::Kind> kind = eventKindOf(change.kind);
+        m_isRequestExpected = kind.has_value();
+        if (kind) {
+            m_observer.expectOwnChange({.kind = *kind,
+                                        .memberId = change.adds() ? 0 : change.id,
+                                        .peerUrls = change.adds() ? change.peerUrls : QStringList(),
+                                        .sentAt = presentMoment().wall});
+        }
+    });
+    connect(&m_monitor, &ClusterMonitor::alarmSent, this, [this](const Alarm &alarm, bool isRaised) {
+        m_isRequestExpected = true;
+        expectAlarm(QString::fromLatin1(alarm.kind), isRaised);
+    });
+    connect(&m_monitor, &ClusterMonitor::requestRefused, this, [this] {
+        if (std::exchange(m_isRequestExpected, false))
+            m_observer.dropLastExpectedChange();
+    });
+}
+
+void TimelineRecorder::expectAlarm(const QString &kind, bool isRaised)
+{
+    m_observer.expectOwnChange(
+        {.kind = isRaised ? TimelineEvent::Kind::AlarmRaised : TimelineEvent::Kind::AlarmCleared,
+         .alarm = kind,
+         .sentAt = presentMoment().wall});
+}
+
+void TimelineRecorder::reportMaintenanceSteps()
+{
+    using enum MaintenanceStep::State;
+    const MaintenanceStep *active = nullptr;
+    std::optional<qint64> freed;
+    const auto jobs = m_session.jobs().all();
+    for (Job *job : jobs) {
+        const auto *const run = qobject_cast<MaintenanceRun *>(job);
+        for (size_t i = 0; run && i < run->plan().steps.size(); ++i) {
+            const MaintenanceStep &step = run->plan().steps[i];
+            if (run->isActive() && (step.state == Working || step.state == Recovering))
+                active = &step;
+            else if (&step == m_workingStep && step.state == Done)
+                freed = step.sizeAfter > 0 ? step.sizeBefore - step.sizeAfter : 0;
+            else if (&step == m_workingStep && step.kind == MaintenanceStep::Kind::Disarm)
+                dropFailedDisarmRequest(step);
+        }
+    }
+    if (std::exchange(m_workingStep, active) == active)
+        return;
+    if (m_defragmented != 0)
+        m_observer.endDefragmentation(std::exchange(m_defragmented, 0), freed, presentMoment());
+    if (active && active->kind == MaintenanceStep::Kind::Defragment)
+        m_observer.beginDefragmentation(m_defragmented = active->memberId, presentMoment());
+    else if (active && active->kind == MaintenanceStep::Kind::Disarm)
+        expectAlarm(QStringLiteral("NOSPACE"), false);
+}
+
+void TimelineRecorder::dropFailedDisarmRequest(const MaintenanceStep &step)
+{
+    if (step.error && !step.error->mayHaveHappened())
+        m_observer.dropLastExpectedChange();
+}
+
+void TimelineRecorder::passStateToObserver()
+{
+    if (m_session.state() != Session::State::Open || (m_keeper && !m_keeper->isLoaded()))
+        return;
+    rememberLivePosition();
+    const StorePulse &pulse = m_link.pulse();
+    const bool answers = (pulse.status() || pulse.refusal()) && !pulse.error() &&
+                         pulse.silence() <= StorePulse::longestSilence;
+    m_observer.addState(
+        m_monitor.state(), presentMoment(),
+        {.answers = answers, .revision = m_feed.state() == LiveFeed::State::Live ? m_liveRevision : 0});
+    if (m_keeper && m_observer.hasSeenRestoreBeforeFeed())
+        m_keeper->dropEarlierRevisions();
+    scheduleConfirmation();
+}
+
+void TimelineRecorder::scheduleConfirmation()
+{
+    constexpr qint64 interval = 800; // the least time between two extra polls, in milliseconds
+    if (m_observer.needsConfirmingPoll() && !m_confirming.isActive())
+        m_confirming.start(int(std::max<qint64>(20, m_confirmedAt + interval - steadyNow())));
 }
 
 TimelineSources TimelineRecorder::sources() const
 {
-    return {.timeline = &d->timeline,
-            .logs = d->logs.digest().get(),
-            .clock = &d->feed.clock(),
-            .cluster = &d->observer.known()};
+    return {.timeline = &m_timeline,
+            .logs = m_logs.digest().get(),
+            .clock = &m_feed.clock(),
+            .cluster = &m_observer.known()};
 }
 
 void TimelineRecorder::saveSoon()
 {
-    if (d->keeper)
-        d->keeper->saveWhenReady();
+    if (m_keeper)
+        m_keeper->saveWhenReady();
 }
 
 bool TimelineRecorder::isSavingToDisk() const
 {
-    return d->store && d->store->isSavingToDisk();
+    return m_store && m_store->isSavingToDisk();
 }
 
 } // namespace etcdscope
