@@ -296,7 +296,7 @@ private:
                 .arg(formatNumber(m_usage->survey() ? m_usage->survey()->progress() : 0));
         });
         connect(m_usage.get(), &SessionUsage::surveyChanged, this, [this] {
-            if (m_usage->survey() && m_usage->survey()->isActive())
+            if (m_usage->isSurveying())
                 return;
             m_usage->disconnect(this);
             m_facts.captureUsage(*m_usage);

@@ -117,9 +117,8 @@ void SaveReportDialog::updateUsage()
 {
     using enum Severity;
     m_facts.captureUsage(*m_usage);
-    const UsageSurvey *const survey = m_usage->survey();
-    const bool isSurveying = survey && survey->isActive();
-    m_progress->setJob(survey);
+    const bool isSurveying = m_usage->isSurveying();
+    m_progress->setJob(m_usage->survey());
     m_hasStartedSurvey = m_hasStartedSurvey && isSurveying;
     if (isSurveying) {
         m_usageBar->showMessage(Note, tr("Analyzing usage…"));

@@ -353,9 +353,8 @@ void UsageBreakdown::Private::updateFilterStatus()
     }
     m_line->setFacts(facts);
 
-    const UsageSurvey *const survey = usage.survey();
     // Note that the rows are outdated only if no survey is running. The header shows a survey's progress.
-    const bool isBehind = m_shown && !isAnswered && !(survey && survey->isActive());
+    const bool isBehind = m_shown && !isAnswered && !usage.isSurveying();
     const bool isEmpty = isAnswered && filter.isEmpty() && model->rowCount() == 0;
     const QString note = isBehind
                              ? UsageBreakdown::tr("The rows still show the previous filter and grouping.")

@@ -126,7 +126,7 @@ void UsageHead::showReportAgeOrProgress()
 {
     const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport();
     const UsageSurvey *const survey = m_usage.survey();
-    const bool isReading = survey && survey->isActive();
+    const bool isReading = m_usage.isSurveying();
     for (QWidget *const part : QList<QWidget *>{m_step, m_bar, m_stop})
         part->setVisible(isReading);
     m_mark->setVisible(report && !isReading);

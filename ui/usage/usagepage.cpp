@@ -169,7 +169,7 @@ UsagePage::Notice UsagePage::surveyStatusNotice() const
     const bool hasReport = m_usage.unfilteredReport() != nullptr;
     const UsageSurvey *const survey = m_usage.survey();
     Notice notice{.button = tr("Refresh")};
-    if (survey && survey->isActive())
+    if (m_usage.isSurveying())
         return {};
     if (survey && survey->state() == Job::State::Stopped)
         notice.append(hasReport ? tr("Reading was stopped. These are the previous results.")

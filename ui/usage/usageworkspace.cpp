@@ -49,7 +49,7 @@ UsageWorkspace::UsageWorkspace(Session &session, SessionObservers &observers, Ac
     connect(&session, &Session::rightsChanged, this, &UsageWorkspace::updateActions);
     connect(&session, &Session::stateChanged, this, &UsageWorkspace::updateActions);
     connect(&session, &Session::refreshed, this, [this] {
-        if (isVisible() && !isSurveying())
+        if (isVisible() && !m_usage->isSurveying())
             refresh();
     });
 }
@@ -73,7 +73,7 @@ void UsageWorkspace::buildActions()
     m_actions.measure = add("measure", tr("&Measure Exactly…"), Reads, [this] { requestExactMeasurement(); });
     m_actions.refresh = add("refresh", tr("&Refresh"), Reads, [this] { refresh(); });
     m_actions.stop = add("stop", tr("&Stop"), Local, [this] {
-        if (isSurveying())
+        if (m_usage->isSurveying())
             m_usage->survey()->stop();
     });
     m_actions.culprit = add("culprit", tr("Select &Largest"), Local, [this] { selectRow({}, false); });
@@ -88,7 +88,7 @@ void UsageWorkspace::updateActions()
     const UsageSurvey *const survey = m_usage->survey();
     const auto &rights = m_session.firstLink()->rights().rights();
     const std::pair closed{m_session.state() != Session::State::Open, tr("The tab is not connected.")};
-    const std::pair measuring{isSurveying() && survey->step() != UsageSurvey::Step::Estimating,
+    const std::pair measuring{m_usage->isSurveying() && survey->step() != UsageSurvey::Step::Estimating,
                               tr("The database is being measured.")};
     offer(m_actions.measure, {{m_usage->isFile(), tr("The sizes of a snapshot are already exact.")},
                               closed,
@@ -96,7 +96,7 @@ void UsageWorkspace::updateActions()
                               {rights && !rights->everything,
                                tr("This requires the root role. Sign in as a user who has it.")}});
     offer(m_actions.refresh, {closed, measuring});
-    offer(m_actions.stop, {{!isSurveying(), tr("Nothing is being read.")}});
+    offer(m_actions.stop, {{!m_usage->isSurveying(), tr("Nothing is being read.")}});
     offer(m_actions.culprit, {{m_usage->largestSpaceConsumer().name.isEmpty(),
                                tr("No key or folder is known to take a third of the file.")}});
 }
@@ -125,7 +125,7 @@ void UsageWorkspace::showEvent(QShowEvent *event)
 
 void UsageWorkspace::keyPressEvent(QKeyEvent *event)
 {
-    if (event->key() == Qt::Key_Escape && isSurveying())
+    if (event->key() == Qt::Key_Escape && m_usage->isSurveying())
         m_actions.stop->trigger();
     else
         Workspace::keyPressEvent(event);
@@ -142,7 +142,8 @@ void UsageWorkspace::focusFirst()
 
 void UsageWorkspace::showItem(const Destination &destination)
 {
-    if (!m_usage->hasExactClusterReport() && m_usage->memberStatusIfDbSizeChanged() && !isSurveying())
+    if (!m_usage->hasExactClusterReport() && m_usage->memberStatusIfDbSizeChanged() &&
+        !m_usage->isSurveying())
         refreshIfQuick();
     if (const auto *const to = std::get_if<ToUsage>(&destination))
         selectRow(to->item, to->isFolder);
@@ -174,17 +175,12 @@ void UsageWorkspace::restoreState(const QJsonObject &state)
         m_breakdown->restoreState(state);
 }
 
-bool UsageWorkspace::isSurveying() const
-{
-    return m_usage->survey() && m_usage->survey()->isActive();
-}
-
 void UsageWorkspace::showSurveyState()
 {
     updateActions();
     const UsageSurvey *const survey = m_usage->survey();
     MessageBar &message = m_sheets->message();
-    if (isSurveying()) {
+    if (m_usage->isSurveying()) {
         m_peak = {};
         m_knownCompaction = m_usage->lastCompaction();
     }

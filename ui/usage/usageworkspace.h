@@ -65,7 +65,6 @@ private:
     void refreshAfterMaintenance();
     void requestExactMeasurement();
     void showMeasureSheet();
-    [[nodiscard]] bool isSurveying() const;
 
     Session &m_session;
     ActionRegistry &m_registry;

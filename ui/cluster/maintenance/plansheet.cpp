@@ -38,11 +38,6 @@ qint64 newestRevision(const ClusterState &state)
     return newest;
 }
 
-bool isSurveying(const SessionUsage &usage)
-{
-    return usage.survey() && usage.survey()->isActive();
-}
-
 } // namespace
 
 PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, SessionUsage &usage, Purpose purpose,
@@ -135,7 +130,7 @@ void PlanSheet::recountAfterDeletions()
 {
     const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport();
     const bool isFull = std::ranges::count(m_state.alarms, QByteArray("NOSPACE"), &Alarm::kind) > 0;
-    if (!isVisible() || !isFull || isSurveying(m_usage) || !report || report->isExact)
+    if (!isVisible() || !isFull || m_usage.isSurveying() || !report || report->isExact)
         return;
     const qint64 newest = newestRevision(m_state);
     if (report->at.value < newest && std::exchange(m_recountedAt, newest) != newest)
@@ -147,7 +142,7 @@ void PlanSheet::showCulprit()
     const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport();
     const UsageSurvey *const survey = m_usage.survey();
     QString text = tr("Database usage is unknown.");
-    if (isSurveying(m_usage))
+    if (m_usage.isSurveying())
         text = tr("Analyzing database usage…");
     else if (report)
         text = culpritSentence(*report, m_usage.largestSpaceConsumer(), GainText::quotaOf(m_state)).text();
@@ -159,7 +154,7 @@ void PlanSheet::showCulprit()
 void PlanSheet::sayGain(Effect &effect, Position position) const
 {
     std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport();
-    if (report && (m_usage.isCompactedSince() || (m_culprit && isSurveying(m_usage))))
+    if (report && (m_usage.isCompactedSince() || (m_culprit && m_usage.isSurveying())))
         report.reset(); // it no longer fits
     GainText gain;
     if (m_purpose == Purpose::Recover)
