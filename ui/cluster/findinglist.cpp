@@ -81,15 +81,12 @@ protected:
 
     void paintEvent(QPaintEvent *) override
     {
-        constexpr std::array looks{std::pair{Glyph::Error, Tone::Error},
-                                   std::pair{Glyph::Warning, Tone::Warning},
-                                   std::pair{Glyph::Information, Tone::Information}};
-        const auto [glyph, tone] = looks[size_t(m_severity)];
+        const Tone tone = severityTone(m_severity);
         QPainter painter(this);
         painter.fillRect(rect(), palette().base());
         painter.fillRect(0, height() - 1, width(), 1, palette().midlight());
         const QRect place(12, m_headline->y(), 16, fontMetrics().height());
-        paintGlyph(painter, QStyle::visualRect(layoutDirection(), rect(), place), glyph,
+        paintGlyph(painter, QStyle::visualRect(layoutDirection(), rect(), place), statusGlyph(tone),
                    toneText(palette(), tone));
     }
 

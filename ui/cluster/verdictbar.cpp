@@ -161,12 +161,8 @@ void VerdictBar::paintEvent(QPaintEvent *)
     QPainter painter(this);
     painter.fillRect(rect(), palette().base());
     painter.fillRect(0, height() - 1, width(), 1, palette().midlight());
-    const Glyph glyph = m_tone == Tone::Good      ? Glyph::Check
-                        : m_tone == Tone::Warning ? Glyph::Warning
-                        : m_tone == Tone::Error   ? Glyph::Error
-                                                  : Glyph::Information;
     const QRect place(16, height() / 2 - 12, 24, 24);
-    paintGlyph(painter, QStyle::visualRect(layoutDirection(), rect(), place), glyph,
+    paintGlyph(painter, QStyle::visualRect(layoutDirection(), rect(), place), statusGlyph(m_tone),
                toneText(palette(), m_tone));
 }
 

@@ -21,28 +21,15 @@ namespace {
 
 StatusPanel::Content contentOfCard(const MemberFilesText::Card &card, const MemberFiles &files)
 {
-    StatusPanel::Content content{
-        .glyph = Glyph::Download, .title = card.title, .sentence = card.line, .note = card.note};
+    StatusPanel::Content content{.glyph = card.tone == Tone::Muted ? Glyph::Download : statusGlyph(card.tone),
+                                 .tone = card.tone,
+                                 .title = card.title,
+                                 .sentence = card.line,
+                                 .note = card.note};
     if (canShowRevision(files, card.revision)) {
         const QString number = formatNumber(card.revision);
         const QString revision = revisionText(card.revision);
         content.link = card.line.contains(revision) ? revision : number;
-    }
-    switch (card.mark) {
-    case MemberFilesText::Card::Mark::Good:
-        content.glyph = Glyph::Check;
-        content.tone = Tone::Good;
-        break;
-    case MemberFilesText::Card::Mark::Warning:
-        content.glyph = Glyph::Warning;
-        content.tone = Tone::Warning;
-        break;
-    case MemberFilesText::Card::Mark::Critical:
-        content.glyph = Glyph::Error;
-        content.tone = Tone::Error;
-        break;
-    case MemberFilesText::Card::Mark::Plain:
-        break;
     }
     return content;
 }

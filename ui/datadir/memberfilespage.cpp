@@ -13,8 +13,10 @@
 #include "ui/text/datadir/membertext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/listandpage.h"
+#include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/itempage.h"
@@ -40,7 +42,7 @@ class VerdictGlyph final : public QWidget
 public:
     VerdictGlyph(const MemberFaultText &verdict, QWidget *parent)
         : QWidget(parent)
-        , m_mark(markOf(verdict))
+        , m_tone(verdict.tone())
     {
         setFixedSize(16, 16);
     }
@@ -49,11 +51,11 @@ protected:
     void paintEvent(QPaintEvent *) override
     {
         QPainter painter(this);
-        paintGlyph(painter, rect(), m_mark.first, toneText(palette(), m_mark.second, QPalette::Window));
+        paintGlyph(painter, rect(), statusGlyph(m_tone), toneText(palette(), m_tone, QPalette::Window));
     }
 
 private:
-    const std::pair<Glyph, Tone> m_mark;
+    const Tone m_tone;
 };
 
 } // namespace

@@ -25,9 +25,8 @@ void addFaultWithSteps(QVBoxLayout &column, const MemberFaultText &fault, QStrin
 {
     QWidget *const parent = column.parentWidget();
     auto *const panel = new StatusPanel(QStringLiteral("memberFault"), StatusPanel::Form::Banner, parent);
-    const auto [glyph, tone] = markOf(fault);
-    panel->setContent({.glyph = glyph,
-                       .tone = tone,
+    panel->setContent({.glyph = statusGlyph(fault.tone()),
+                       .tone = fault.tone(),
                        .title = fault.headline,
                        .sentence = fault.etcdWords,
                        .note = fault.detail});
@@ -83,16 +82,6 @@ QWidget *newWhatToDo(const MemberFiles &files, const QList<QAction *> &actions, 
 
     framePage(*page, {.content = area, .footer = buttons});
     return page;
-}
-
-std::pair<Glyph, Tone> markOf(const MemberFaultText &fault)
-{
-    if (fault.severity == Severity::Critical)
-        return {Glyph::Error, Tone::Error};
-    if (fault.severity == Severity::Warning)
-        return {Glyph::Warning, Tone::Warning};
-    return fault.id.isEmpty() ? std::pair(Glyph::Check, Tone::Good)
-                              : std::pair(Glyph::Information, Tone::Information);
 }
 
 } // namespace etcdscope

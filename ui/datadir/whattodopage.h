@@ -1,22 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/widgets/glyphs.h"
-#include "ui/widgets/palette.h"
-
 #include <QList>
-
-#include <utility>
 
 class QAction;
 class QWidget;
 
 namespace etcdscope {
 
-struct MemberFaultText;
 struct MemberFiles;
-
-[[nodiscard]] std::pair<Glyph, Tone> markOf(const MemberFaultText &fault);
 
 /// Makes the page How to Fix: each fault of the files with its steps, and a button for each of `actions`,
 /// which are borrowed.

@@ -3,6 +3,8 @@
 
 // The names of colours and icons that go with a text. ui/widgets paints them.
 
+#include "core/base/severity.h"
+
 namespace etcdscope {
 
 /// The meaning of a colour. A symbol, word or shape always accompanies it, so colour is never the only cue.
@@ -65,5 +67,21 @@ enum class Glyph {
     Warning,
     Error,
 };
+
+[[nodiscard]] constexpr Tone severityTone(Severity severity)
+{
+    return severity == Severity::Critical  ? Tone::Error
+           : severity == Severity::Warning ? Tone::Warning
+                                           : Tone::Information;
+}
+
+/// The symbol that accompanies the tone of a status.
+[[nodiscard]] constexpr Glyph statusGlyph(Tone tone)
+{
+    return tone == Tone::Good      ? Glyph::Check
+           : tone == Tone::Warning ? Glyph::Warning
+           : tone == Tone::Error   ? Glyph::Error
+                                   : Glyph::Information;
+}
 
 } // namespace etcdscope

@@ -77,16 +77,14 @@ Glyph eventGlyph(const TimelineEvent &event, Severity severity)
     case AppEventsOmitted:
         break;
     }
-    return severity == Severity::Critical  ? Glyph::Error
-           : severity == Severity::Warning ? Glyph::Warning
-                                           : Glyph::Information;
+    return statusGlyph(severityTone(severity));
 }
 
 std::optional<Tone> eventTone(Severity severity)
 {
     if (severity == Severity::Note)
         return std::nullopt;
-    return severity == Severity::Critical ? Tone::Error : Tone::Warning;
+    return severityTone(severity);
 }
 
 TimeSpan extentOf(const TimelineEvent &event)

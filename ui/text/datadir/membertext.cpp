@@ -17,8 +17,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-using CardMark = MemberFilesText::Card::Mark;
-
 /// The worst problem of the WAL if `isOfLog`, or else of the database. Null if there is none.
 const MemberFault *faultOfPart(const MemberFiles &files, bool isOfLog)
 {
@@ -121,7 +119,7 @@ MemberFilesText::Card MemberFilesText::databaseCard(const MemberFiles &files)
     const MemberFault *const fault = faultOfPart(files, false);
     if (files.databaseName.isEmpty()) {
         const bool isThere = fault && fault->kind != MemberFault::Kind::NoDatabase;
-        return {.mark = CardMark::Critical,
+        return {.tone = Tone::Error,
                 .title = files.facts().choice.ignoresDatabase ? tr("The database is damaged")
                          : isThere                            ? tr("The database cannot be read")
                                                               : tr("There is no database"),
@@ -137,7 +135,7 @@ MemberFilesText::Card MemberFilesText::databaseCard(const MemberFiles &files)
         .revision = stored.revision};
     if (const std::optional<DatabaseLoss> &loss = files.facts().loss) {
         const bool isMild = fault && fault->effect == MemberFault::Effect::Starts;
-        card.mark = isMild ? CardMark::Warning : CardMark::Critical;
+        card.tone = isMild ? Tone::Warning : Tone::Error;
         card.title = isMild ? tr("The database may be damaged") : tr("The database is damaged");
         card.note = dottedParts(file);
         if (loss->isEndLost) {
@@ -149,7 +147,7 @@ MemberFilesText::Card MemberFilesText::databaseCard(const MemberFiles &files)
         return card;
     }
     const bool isBehind = fault && fault->kind == MemberFault::Kind::DatabaseBehind;
-    card.mark = isBehind ? CardMark::Warning : CardMark::Good;
+    card.tone = isBehind ? Tone::Warning : Tone::Good;
     card.title = isBehind ? tr("The database is intact, but too old") : tr("The database is intact");
     card.note = dottedParts(file + QStringList{tr("every page checked")});
     return card;
@@ -161,12 +159,12 @@ MemberFilesText::Card MemberFilesText::logCard(const MemberFiles &files)
     const MemberFault *const fault = faultOfPart(files, true);
     if (files.log->size() == 0 && log.lastIndex == 0) {
         const bool isThere = fault && fault->kind != MemberFault::Kind::NoLog;
-        return {.mark = CardMark::Warning,
+        return {.tone = Tone::Warning,
                 .title = isThere ? tr("The WAL cannot be read") : tr("There is no WAL"),
                 .line = fault ? fault->words : QString(),
                 .note = u"wal/"_s};
     }
-    Card card{.mark = fault ? CardMark::Warning : CardMark::Good,
+    Card card{.tone = fault ? Tone::Warning : Tone::Good,
               .title = fault ? tr("The WAL is incomplete") : tr("The WAL is intact"),
               .line = tr("Entries %1 to %2").arg(formatNumber(log.firstIndex), formatNumber(log.lastIndex))};
     QString last = tr("all checksums match");
@@ -223,7 +221,7 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
     }
     if (files.canBeRebuilt)
         card.note = dottedParts({card.note, tr("the WAL may have more")});
-    card.mark = CardMark::Warning;
+    card.tone = Tone::Warning;
     if (loss->isEndLost)
         card.revision = 0;
     card.line =

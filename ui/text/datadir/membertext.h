@@ -3,6 +3,7 @@
 
 #include "core/cluster/findings.h"
 #include "core/datadir/memberfiles.h"
+#include "ui/text/marks.h"
 
 #include <QCoreApplication>
 #include <QString>
@@ -16,6 +17,8 @@ namespace etcdscope {
 struct MemberFaultText
 {
     [[nodiscard]] static MemberFaultText of(const MemberFault &fault, const MemberFiles &files);
+    /// Good for the verdict that nothing is wrong.
+    [[nodiscard]] Tone tone() const { return id.isEmpty() ? Tone::Good : severityTone(severity); }
 
     QString id = {}; ///< such as "wal-checksum"; scripts rely on it
     Severity severity = Severity::Note;
@@ -41,9 +44,7 @@ public:
     };
     struct Card
     {
-        enum class Mark { Good, Warning, Critical, Plain };
-
-        Mark mark = Mark::Plain;
+        Tone tone = Tone::Muted; ///< Good, Warning or Error; Muted = the card gives no verdict
         QString title = {};
         QString line = {};   ///< "31,201 keys at revision 48,210"
         QString note = {};   ///< a second line, shown in a muted colour
