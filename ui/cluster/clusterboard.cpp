@@ -165,9 +165,7 @@ void ClusterBoard::buildLayout()
     auto *const scrolled = inScrollArea(lower, content);
     m_side = inScrollArea(m_pane, content);
     m_side->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_line = newLine(content);
-    m_line->setMaximumHeight(QWIDGETSIZE_MAX);
-    m_line->setFixedWidth(1);
+    m_line = newLine(content, Qt::Vertical);
     auto *const grid = new QGridLayout(content);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(0);

@@ -7,6 +7,7 @@
 #include "ui/text/datadir/membertext.h"
 #include "ui/text/format.h"
 #include "ui/text/revisiontext.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/itempage.h"
 
@@ -55,10 +56,7 @@ MemberCards::MemberCards(std::shared_ptr<const MemberFiles> files, QAction *save
                            std::pair("savedCard", MemberFilesText::savedCard(*m_files))};
     for (size_t i = 0; i < cards.size(); ++i) {
         if (i > 0) {
-            auto *const line = new QWidget(this);
-            line->setFixedWidth(1);
-            line->setAutoFillBackground(true);
-            line->setBackgroundRole(QPalette::Midlight);
+            QWidget *const line = newLine(this, Qt::Vertical);
             m_row->addWidget(line);
             m_lines += line;
         }

@@ -8,6 +8,7 @@
 #include "ui/datadir/savesnapshotdialog.h"
 #include "ui/datadir/survivorspage.h"
 #include "ui/datadir/survivortext.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
@@ -48,13 +49,8 @@ QuorumGuide::QuorumGuide(OpenTabs &openTabs, Session &session, QWidget *parent)
     setWindowTitle(tr("Recover from Lost Quorum: %1").arg(session.name()));
     m_hasLeader->setObjectName(u"quorumHasLeader"_s);
     m_hasLeader->setClosable(false);
-    auto *const scroller = new QScrollArea(this);
-    scroller->setFrameShape(QFrame::NoFrame);
-    scroller->setFocusPolicy(Qt::NoFocus);
-    scroller->setWidgetResizable(true);
-    scroller->setWidget(m_survivors);
     m_pages->addWidget(newSafestOptionPage());
-    m_pages->addWidget(scroller);
+    m_pages->addWidget(inScrollArea(m_survivors, this));
     m_pages->addWidget(newCommandsPage());
 
     auto *const close = new QPushButton(tr("Close"), this);

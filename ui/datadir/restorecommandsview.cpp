@@ -7,6 +7,7 @@
 #include "ui/datadir/restoresteptext.h"
 #include "ui/text/keytext.h"
 #include "ui/widgets/announce.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
@@ -59,7 +60,7 @@ RestoreCommandsView::RestoreCommandsView(OpenTabs &openTabs, QWidget *parent)
     , m_installation(new QComboBox(this))
     , m_members(new QPushButton(tr("Members to Restore"), this))
     , m_note(makeSentences(u"restoreNote"_s, this))
-    , m_steps(new QScrollArea(this))
+    , m_steps(inScrollArea(nullptr, this))
 {
     setObjectName(u"restoreCommandsView"_s);
     m_installation->setObjectName(u"restoreInstallation"_s);
@@ -73,9 +74,6 @@ RestoreCommandsView::RestoreCommandsView(OpenTabs &openTabs, QWidget *parent)
     m_members->setAutoDefault(false);
     m_members->setMenu(new QMenu(m_members));
     m_steps->setObjectName(u"restoreSteps"_s);
-    m_steps->setFocusPolicy(Qt::NoFocus); // its children take the focus, and it scrolls to them
-    m_steps->setWidgetResizable(true);
-    m_steps->setFrameShape(QFrame::NoFrame);
 
     auto *const choice = new QHBoxLayout;
     choice->addWidget(label);
@@ -95,8 +93,8 @@ void RestoreCommandsView::setTask(const RestoreTask &task)
     m_task = task;
     m_members->menu()->clear();
     for (const Member &member : distinctMembers(task)) {
-        QString text = shortName((member.name + u' ' + member.peerUrls.first()).trimmed().toUtf8());
-        QAction *const action = m_members->menu()->addAction(text.replace(u'&', u"&&"_s));
+        const QString text = shortName((member.name + u' ' + member.peerUrls.first()).trimmed().toUtf8());
+        QAction *const action = m_members->menu()->addAction(withPlainAmpersands(text));
         action->setData(member.id);
         action->setCheckable(true);
         action->setChecked(getsSnapshot(member, task));
