@@ -353,10 +353,7 @@ bool TimelineCharts::event(QEvent *event)
     if (event->type() != QEvent::ToolTip)
         return QWidget::event(event);
     const auto *const help = static_cast<QHelpEvent *>(event);
-    if (const QString tip = tipAt(help->pos()); !tip.isEmpty())
-        QToolTip::showText(help->globalPos(), plainToolTip(tip), this);
-    else
-        QToolTip::hideText();
+    QToolTip::showText(help->globalPos(), plainToolTip(tipAt(help->pos())), this);
     return true;
 }
 

@@ -136,10 +136,7 @@ bool UsageBar::event(QEvent *event)
             text = tr("%1: %2").arg(part.name, part.bytes > 0 ? formatExactSize(part.bytes) : part.size) +
                    u'\n' + part.explanation;
     }
-    if (text.isEmpty())
-        QToolTip::hideText();
-    else
-        QToolTip::showText(help->globalPos(), plainToolTip(text), this);
+    QToolTip::showText(help->globalPos(), plainToolTip(text), this);
     return true;
 }
 
