@@ -48,4 +48,31 @@ KeyRange KeyRange::startingAt(const QByteArray &key) const
     return rest;
 }
 
+KeyBound boundOf(const KeyRange &range)
+{
+    switch (range.extent) {
+    case KeyRange::Extent::Single:
+        return range.begin + '\0';
+    case KeyRange::Extent::Span:
+        return range.end;
+    case KeyRange::Extent::OpenEnd:
+        break;
+    }
+    return std::nullopt;
+}
+
+bool endsBefore(const KeyBound &left, const KeyBound &right)
+{
+    return left && (!right || QByteArrayView(*left) < QByteArrayView(*right));
+}
+
+KeyRange rangeBetween(const QByteArray &begin, const KeyBound &bound)
+{
+    if (!bound)
+        return KeyRange::from(begin);
+    const bool isOne = !begin.isEmpty() && bound->size() == begin.size() + 1 && bound->endsWith('\0') &&
+                       bound->startsWith(begin);
+    return isOne ? KeyRange::single(begin) : KeyRange::span(begin, *bound);
+}
+
 } // namespace etcdscope

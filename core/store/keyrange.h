@@ -4,6 +4,8 @@
 #include <QByteArray>
 #include <QByteArrayView>
 
+#include <optional>
+
 namespace etcdscope {
 
 /// A range of keys in byte order.
@@ -47,5 +49,11 @@ struct KeyRange
 /// Returns the smallest byte string that is greater than everything that starts with `prefix`. Empty when
 /// there is none: `prefix` is empty or has only bytes 0xff.
 [[nodiscard]] QByteArray prefixSuccessor(QByteArrayView prefix);
+
+/// The smallest byte string after all keys of a range; std::nullopt if the range has no end.
+using KeyBound = std::optional<QByteArray>;
+[[nodiscard]] KeyBound boundOf(const KeyRange &range);
+[[nodiscard]] bool endsBefore(const KeyBound &left, const KeyBound &right);
+[[nodiscard]] KeyRange rangeBetween(const QByteArray &begin, const KeyBound &bound);
 
 } // namespace etcdscope

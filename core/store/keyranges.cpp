@@ -9,49 +9,19 @@ namespace etcdscope {
 
 namespace {
 
-/// The least key behind a range; nothing when it has no end.
-using Bound = std::optional<QByteArray>;
-
-Bound boundOf(const KeyRange &range)
-{
-    switch (range.extent) {
-    case KeyRange::Extent::Single:
-        return range.begin + '\0';
-    case KeyRange::Extent::Span:
-        return range.end;
-    case KeyRange::Extent::OpenEnd:
-        break;
-    }
-    return std::nullopt;
-}
-
 /// Bytes are compared unsigned, as etcd does.
 bool isLess(const QByteArray &left, const QByteArray &right)
 {
     return QByteArrayView(left) < QByteArrayView(right);
 }
 
-bool endsBefore(const Bound &left, const Bound &right)
-{
-    return left && (!right || isLess(*left, *right));
-}
-
-KeyRange between(const QByteArray &begin, const Bound &bound)
-{
-    if (!bound)
-        return KeyRange::from(begin);
-    const bool isOne = !begin.isEmpty() && bound->size() == begin.size() + 1 && bound->endsWith('\0') &&
-                       bound->startsWith(begin);
-    return isOne ? KeyRange::single(begin) : KeyRange::span(begin, *bound);
-}
-
 KeyRange intersection(const KeyRange &left, const KeyRange &right)
 {
     const QByteArray &begin = isLess(left.begin, right.begin) ? right.begin : left.begin;
-    const Bound one = boundOf(left);
-    const Bound other = boundOf(right);
-    const Bound &bound = endsBefore(other, one) ? other : one;
-    return bound && isLess(*bound, begin) ? KeyRange::span(begin, begin) : between(begin, bound);
+    const KeyBound one = boundOf(left);
+    const KeyBound other = boundOf(right);
+    const KeyBound &bound = endsBefore(other, one) ? other : one;
+    return bound && isLess(*bound, begin) ? KeyRange::span(begin, begin) : rangeBetween(begin, bound);
 }
 
 } // namespace
@@ -67,11 +37,11 @@ KeyRanges::KeyRanges(std::vector<KeyRange> ranges)
     std::erase_if(ranges, [](const KeyRange &range) { return range.isEmpty(); });
     std::ranges::sort(ranges, isLess, &KeyRange::begin);
     for (const KeyRange &range : ranges) {
-        const Bound last = m_ranges.empty() ? Bound(QByteArray()) : boundOf(m_ranges.back());
+        const KeyBound last = m_ranges.empty() ? KeyBound(QByteArray()) : boundOf(m_ranges.back());
         if (m_ranges.empty() || (last && isLess(*last, range.begin)))
-            m_ranges.push_back(between(range.begin, boundOf(range)));
+            m_ranges.push_back(rangeBetween(range.begin, boundOf(range)));
         else if (endsBefore(last, boundOf(range)))
-            m_ranges.back() = between(m_ranges.back().begin, boundOf(range));
+            m_ranges.back() = rangeBetween(m_ranges.back().begin, boundOf(range));
     }
 }
 
@@ -145,7 +115,7 @@ KeyRanges KeyRanges::without(const KeyRange &range) const
 KeyRanges KeyRanges::minus(const KeyRanges &others) const
 {
     std::vector<KeyRange> gaps;
-    Bound begin = QByteArray();
+    KeyBound begin = QByteArray();
     for (const KeyRange &range : others) {
         gaps.push_back(KeyRange::span(*begin, range.begin));
         begin = boundOf(range); // only the last range can be without an end
@@ -159,7 +129,7 @@ KeyRange KeyRanges::hull() const
 {
     if (m_ranges.empty())
         return KeyRange::span({}, {});
-    return m_ranges.size() == 1 ? front() : between(front().begin, boundOf(m_ranges.back()));
+    return m_ranges.size() == 1 ? front() : rangeBetween(front().begin, boundOf(m_ranges.back()));
 }
 
 } // namespace etcdscope

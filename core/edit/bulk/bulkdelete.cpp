@@ -85,12 +85,12 @@ void BulkDelete::cutRanges()
 {
     quint32 first = 0;
     for (const BulkPart &scope : m_plan->scope().parts()) {
-        const QByteArray end = endOf(scope.range);
+        const KeyBound end = boundOf(scope.range);
         quint32 last = first;
         if (scope.range.extent == KeyRange::Extent::Single)
             last += first < m_plan->size() && m_plan->key(first) == QByteArrayView(scope.range.begin) ? 1 : 0;
         else
-            last = end.isEmpty() ? m_plan->size() : m_plan->lowerBound(end, first);
+            last = end ? m_plan->lowerBound(*end, first) : m_plan->size();
         if (last - first <= mostInRange) {
             if (first < last)
                 m_pieces.push_back({scope.range, first, last});
@@ -100,9 +100,9 @@ void BulkDelete::cutRanges()
         QByteArray begin = scope.range.begin;
         while (first < last) {
             const quint32 next = std::min(last, first + mostInRange);
-            const QByteArray cut = next == last ? end : m_plan->key(next).toByteArray();
+            const KeyBound cut = next == last ? end : KeyBound(m_plan->key(next).toByteArray());
             m_pieces.push_back({rangeBetween(begin, cut), first, next});
-            begin = cut;
+            begin = cut.value_or(QByteArray());
             first = next;
         }
     }
@@ -125,7 +125,7 @@ void BulkDelete::cutKeys()
         const QByteArray name = m_plan->key(i).toByteArray();
         const KeyRange range = KeyRange::prefix(name);
         if (m_wholeDirectories && chosen.covers(range)) {
-            next = m_plan->lowerBound(endOf(range), i);
+            next = m_plan->lowerBound(range.end, i);
             m_pieces.push_back({range, i, next});
         } else {
             m_directories[name.count(name.back())].push_back(i);

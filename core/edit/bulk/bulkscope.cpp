@@ -7,44 +7,12 @@
 
 namespace etcdscope {
 
-namespace {
-
-/// Ends compare as byte strings, but no bytes mean "no end".
-bool endsBefore(const QByteArray &one, const QByteArray &other)
-{
-    return !one.isEmpty() && (other.isEmpty() || one < other);
-}
-
-} // namespace
-
 QByteArray parentOf(const QByteArray &keyOrPrefix, char separator)
 {
     QByteArrayView name(keyOrPrefix);
     if (name.endsWith(separator))
         name.chop(1);
     return keyOrPrefix.first(lastIndexOf(name, separator) + 1);
-}
-
-QByteArray endOf(const KeyRange &range)
-{
-    switch (range.extent) {
-    case KeyRange::Extent::Single:
-        return range.begin + '\0';
-    case KeyRange::Extent::Span:
-        return range.end;
-    case KeyRange::Extent::OpenEnd:
-        break;
-    }
-    return {};
-}
-
-KeyRange rangeBetween(const QByteArray &begin, const QByteArray &end)
-{
-    if (end.isEmpty())
-        return KeyRange::from(begin);
-    if (end.size() == begin.size() + 1 && end.endsWith('\0') && end.startsWith(begin))
-        return KeyRange::single(begin);
-    return KeyRange::span(begin, end);
 }
 
 BulkPart BulkPart::key(const QByteArray &key, char separator)
@@ -60,7 +28,8 @@ BulkPart BulkPart::directory(const QByteArray &prefix, char separator)
 BulkPart BulkPart::rows(const QByteArray &parent, const QByteArray &first, const QByteArray &last,
                         bool lastIsDirectory)
 {
-    return {rangeBetween(first, lastIsDirectory ? prefixSuccessor(last) : last + '\0'), parent};
+    return {rangeBetween(first, boundOf(lastIsDirectory ? KeyRange::prefix(last) : KeyRange::single(last))),
+            parent};
 }
 
 BulkScope::BulkScope(std::vector<BulkPart> parts)
@@ -69,7 +38,7 @@ BulkScope::BulkScope(std::vector<BulkPart> parts)
     std::ranges::sort(parts, [](const BulkPart &one, const BulkPart &other) {
         if (one.range.begin != other.range.begin)
             return one.range.begin < other.range.begin;
-        return endsBefore(endOf(other.range), endOf(one.range));
+        return endsBefore(boundOf(other.range), boundOf(one.range));
     });
     for (BulkPart &part : parts) {
         if (m_parts.empty()) {
@@ -77,15 +46,15 @@ BulkScope::BulkScope(std::vector<BulkPart> parts)
             continue;
         }
         BulkPart &before = m_parts.back();
-        const QByteArray beforeEnd = endOf(before.range);
-        const QByteArray end = endOf(part.range);
-        if (beforeEnd.isEmpty() || (!end.isEmpty() && end <= beforeEnd))
+        const KeyBound beforeEnd = boundOf(before.range);
+        const KeyBound end = boundOf(part.range);
+        if (!endsBefore(beforeEnd, end))
             continue; // all of it is in there
-        const bool touches = part.range.begin <= beforeEnd;
+        const bool touches = part.range.begin <= *beforeEnd;
         if (touches && part.parent == before.parent)
             before.range = rangeBetween(before.range.begin, end);
         else if (touches)
-            m_parts.push_back({rangeBetween(beforeEnd, end), part.parent});
+            m_parts.push_back({rangeBetween(*beforeEnd, end), part.parent});
         else
             m_parts.push_back(std::move(part));
     }

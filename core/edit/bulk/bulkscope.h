@@ -43,9 +43,4 @@ private:
 /// Empty if there is no separator before the name.
 [[nodiscard]] QByteArray parentOf(const QByteArray &keyOrPrefix, char separator);
 
-/// Returns the smallest byte string after all keys of the range; empty if the range has no end.
-[[nodiscard]] QByteArray endOf(const KeyRange &range);
-/// Returns the range of all keys from `begin` up to but not including `end`, which is a result of endOf().
-[[nodiscard]] KeyRange rangeBetween(const QByteArray &begin, const QByteArray &end);
-
 } // namespace etcdscope
