@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/datadir/requestwrites.h"
 
-#include "core/datadir/replay/replayverdict.h"
+#include "core/store/keyrange.h"
 
 namespace etcdscope {
 

@@ -165,10 +165,7 @@ Result<VersionNumber> SnapshotReader::replay(EntryBatch &batch, const WatchQuery
 
 Result<bool> SnapshotReader::holds(const Condition &condition)
 {
-    const KeyRange range = condition.rangeEnd.isEmpty() ? KeyRange::single(condition.key)
-                           : condition.rangeEnd == QByteArray(1, '\0')
-                               ? KeyRange::from(condition.key)
-                               : KeyRange::span(condition.key, condition.rangeEnd);
+    const KeyRange range = condition.range();
     const bool isOfValue = condition.target == Condition::Target::Value;
     const Result<Selection> selection = select({.range = range});
     if (selection->numbers.empty())

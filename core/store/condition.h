@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/store/entry.h"
+#include "core/store/keyrange.h"
 
 #include <QByteArray>
 
@@ -19,6 +20,8 @@ struct Condition
     qint64 number = 0;        ///< for Existence: 1 = exists, 0 = does not
     QByteArray value = {};    ///< for Target::Value
     QByteArray rangeEnd = {}; ///< if not empty, the condition must hold for every key in [key, rangeEnd)
+
+    [[nodiscard]] KeyRange range() const { return requestedRange(key, rangeEnd); }
 
     [[nodiscard]] static Condition exists(const QByteArray &key)
     {

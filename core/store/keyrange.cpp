@@ -48,6 +48,14 @@ KeyRange KeyRange::startingAt(const QByteArray &key) const
     return rest;
 }
 
+KeyRange requestedRange(const QByteArray &key, const QByteArray &rangeEnd)
+{
+    if (rangeEnd.isEmpty())
+        return KeyRange::single(key);
+    return rangeEnd.size() == 1 && rangeEnd.front() == '\0' ? KeyRange::from(key)
+                                                            : KeyRange::span(key, rangeEnd);
+}
+
 KeyBound boundOf(const KeyRange &range)
 {
     switch (range.extent) {

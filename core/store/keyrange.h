@@ -50,6 +50,9 @@ struct KeyRange
 /// there is none: `prefix` is empty or has only bytes 0xff.
 [[nodiscard]] QByteArray prefixSuccessor(QByteArrayView prefix);
 
+/// The keys that a request of etcd names. An empty `rangeEnd` means only `key`, and a zero byte means no end.
+[[nodiscard]] KeyRange requestedRange(const QByteArray &key, const QByteArray &rangeEnd);
+
 /// The smallest byte string after all keys of a range; std::nullopt if the range has no end.
 using KeyBound = std::optional<QByteArray>;
 [[nodiscard]] KeyBound boundOf(const KeyRange &range);

@@ -238,14 +238,6 @@ Call<TransactionResult> runByHand(KeyStore &store, Journal &journal, WriteGuard 
                                          });
 }
 
-KeyRange rangeOf(const Condition &condition)
-{
-    if (condition.rangeEnd.isEmpty())
-        return KeyRange::single(condition.key);
-    return condition.rangeEnd == QByteArray(1, '\0') ? KeyRange::from(condition.key)
-                                                     : KeyRange::span(condition.key, condition.rangeEnd);
-}
-
 void setRange(Condition &condition, const KeyRange &range)
 {
     condition.key = range.begin;

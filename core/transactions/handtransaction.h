@@ -35,8 +35,6 @@ constexpr qint64 mostKeysReadByHand = 200;
 [[nodiscard]] Call<TransactionResult> runByHand(KeyStore &store, Journal &journal, WriteGuard &guard,
                                                 const Transaction &transaction, bool keepsFormer);
 
-/// The keys that a condition is about.
-[[nodiscard]] KeyRange rangeOf(const Condition &condition);
 void setRange(Condition &condition, const KeyRange &range);
 
 } // namespace etcdscope

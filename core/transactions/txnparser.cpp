@@ -180,7 +180,7 @@ KeyRange TxnLine::range()
     require(m_arguments.size() == 1 || m_arguments.size() == 2, ParseProblem::Operation);
     const QByteArray key = m_arguments.value(0);
     if (const QByteArray end = m_arguments.value(1); !end.isEmpty())
-        return end == QByteArray(1, '\0') ? KeyRange::from(key) : KeyRange::span(key, end);
+        return requestedRange(key, end);
     return flag("--prefix")     ? KeyRange::prefix(key)
            : flag("--from-key") ? KeyRange::from(key)
                                 : KeyRange::single(key);

@@ -307,7 +307,7 @@ void TransactionPage::clearAnswer()
 void TransactionPage::run(Transaction transaction, const QString &text, bool keepsFormer)
 {
     if (!m_keys.store().features().transactions && !transaction.conditions.empty())
-        transaction.failure = {ReadStep{rangeOf(transaction.conditions.front())}}; // to show why it failed
+        transaction.failure = {ReadStep{transaction.conditions.front().range()}}; // to show why it failed
     clearAnswer();
     m_running = m_keys.jobs().run(
         Job::Type::Transaction,

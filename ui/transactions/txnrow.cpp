@@ -84,7 +84,7 @@ TxnRow::TxnRow(KeySpace &keys, const Condition &condition, QWidget *parent)
         std::array{Mod, Create, Version, Value, condition.number != 0 ? Exists : Absent, Lease}[size_t(
             condition.target)];
     m_relation->setCurrentIndex(int(condition.relation));
-    present(kind, rangeOf(condition),
+    present(kind, condition.range(),
             kind <= Absent  ? printable(condition.value)
             : kind == Lease ? leaseText(condition.number)
                             : QString::number(condition.number));

@@ -55,7 +55,7 @@ QString TxnWords::keys(const KeyRange &range)
 QString TxnWords::condition(const Condition &condition) const
 {
     using enum Condition::Target;
-    const QString key = keys(rangeOf(condition));
+    const QString key = keys(condition.range());
     if (condition.target == Existence && !condition.rangeEnd.isEmpty())
         return (condition.number != 0 ? tr("this range is not empty: %1") : tr("this range is empty: %1"))
             .arg(key);
