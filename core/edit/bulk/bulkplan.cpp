@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <ranges>
 
 namespace etcdscope {
 
@@ -85,16 +86,9 @@ Entry BulkPlan::entry(quint32 i) const
 
 quint32 BulkPlan::lowerBound(QByteArrayView wanted, quint32 from) const
 {
-    quint32 low = from;
-    quint32 high = m_size;
-    while (low < high) {
-        const quint32 middle = low + (high - low) / 2;
-        if (key(middle) < wanted)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    const auto numbers = std::views::iota(from, m_size);
+    const auto isBefore = [&](quint32 i) { return key(i) < wanted; };
+    return from + quint32(std::ranges::partition_point(numbers, isBefore) - numbers.begin());
 }
 
 } // namespace etcdscope

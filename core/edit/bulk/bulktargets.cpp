@@ -4,7 +4,7 @@
 #include <QPointer>
 
 #include <algorithm>
-#include <numeric>
+#include <ranges>
 
 namespace etcdscope {
 
@@ -16,15 +16,8 @@ constexpr qint64 maxOtherNames = 1'000; // in a listing, beyond the number of ne
 
 bool hasName(const EntryBatch &sorted, QByteArrayView name)
 {
-    qsizetype low = 0;
-    for (qsizetype high = sorted.size(); low < high;) {
-        const qsizetype middle = std::midpoint(low, high);
-        if (sorted.key(middle) < name)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low < sorted.size() && sorted.key(low) == name;
+    return std::ranges::binary_search(std::views::iota(0, int(sorted.size())), name, std::less(),
+                                      [&](int i) { return sorted.key(i); });
 }
 
 } // namespace
