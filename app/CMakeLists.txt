@@ -38,9 +38,7 @@ etcdscope_room(
   verbs/keyverbs.cpp
   verbs/keyverbs.h
   verbs/manifests.cpp
-  verbs/manifests.h
   verbs/report.cpp
-  verbs/report.h
   verbs/reportsaving.cpp
   verbs/reportsaving.h
   verbs/sourceoptions.cpp
@@ -59,7 +57,6 @@ etcdscope_room(
   verbs/terminaltext.h
   verbs/terminalwindows.cpp
   verbs/usage.cpp
-  verbs/usage.h
   verbs/usageoutput.cpp
   verbs/usageoutput.h
   verbs/verbs.cpp
@@ -67,7 +64,6 @@ etcdscope_room(
   verbs/verbsource.cpp
   verbs/verbsource.h
   verbs/wal.cpp
-  verbs/wal.h
   verbs/waloutput.cpp
   verbs/waloutput.h
   USES

@@ -6,9 +6,6 @@
 
 namespace etcdscope {
 
-/// `etcdscope find QUERY` prints the keys that match a query. See docs/command-line/find.md.
-[[nodiscard]] Verb findVerb();
-
 /// The options that say how a query is read, for all subcommands that take one.
 [[nodiscard]] QList<QCommandLineOption> queryOptions();
 /// Says which of the queryOptions() cannot be used together; empty if there are none.

@@ -11,10 +11,7 @@
 
 namespace etcdscope {
 
-// The subcommands get, diff and check, and what they share. docs/command-line/ describes them.
-[[nodiscard]] Verb getVerb();
-[[nodiscard]] Verb diffVerb();
-[[nodiscard]] Verb checkVerb();
+// What the subcommands get, diff and check share.
 
 /// Writes `bytes` to stdout, and then calls `proceed`. For a terminal, they must be UTF-8. If the reader has
 /// closed the pipe, the subcommand ends quietly with the status `ifClosed`.

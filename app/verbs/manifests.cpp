@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/verbs/manifests.h"
-
 #include "app/verbs/console.h"
 #include "app/verbs/sourceoptions.h"
+#include "app/verbs/verbs.h"
 #include "app/verbs/verbsource.h"
 #include "core/base/call.h"
 #include "core/base/chained.h"

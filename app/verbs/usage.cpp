@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/verbs/usage.h"
-
 #include "app/verbs/console.h"
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/terminaltext.h"
 #include "app/verbs/usageoutput.h"
+#include "app/verbs/verbs.h"
 #include "app/verbs/verbsource.h"
 #include "core/base/call.h"
 #include "core/base/error.h"

@@ -4,15 +4,9 @@
 #include "app/common/commandline.h"
 #include "app/common/processstart.h"
 #include "app/verbs/console.h"
-#include "app/verbs/find.h"
-#include "app/verbs/keyverbs.h"
-#include "app/verbs/manifests.h"
-#include "app/verbs/report.h"
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/streams.h"
 #include "app/verbs/terminal.h"
-#include "app/verbs/usage.h"
-#include "app/verbs/wal.h"
 #include "ui/text/connections/profiletext.h"
 
 #include <QCommandLineParser>

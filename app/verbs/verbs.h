@@ -33,6 +33,16 @@ struct Verb
     StartedVerb (*start)(const QCommandLineParser &parser, Console &console);
 };
 
+// docs/command-line/ has a page for each subcommand.
+[[nodiscard]] Verb findVerb();
+[[nodiscard]] Verb getVerb();
+[[nodiscard]] Verb diffVerb();
+[[nodiscard]] Verb checkVerb();
+[[nodiscard]] Verb usageVerb();
+[[nodiscard]] Verb manifestsVerb();
+[[nodiscard]] Verb reportVerb();
+[[nodiscard]] Verb walVerb();
+
 [[nodiscard]] QString verbsHelp();
 
 struct ParsedCommandLine;

@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/verbs/wal.h"
-
 #include "app/verbs/console.h"
 #include "app/verbs/find.h"
 #include "app/verbs/findtext.h"
@@ -8,6 +6,7 @@
 #include "app/verbs/spool.h"
 #include "app/verbs/streams.h"
 #include "app/verbs/terminaltext.h"
+#include "app/verbs/verbs.h"
 #include "app/verbs/verbsource.h"
 #include "app/verbs/waloutput.h"
 #include "core/base/call.h"
