@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tabs/rememberedtabs.h"
 
-#include "core/net/unixendpoint.h"
 #include "core/profiles/profilejson.h"
 #include "core/session/profilesettings.h"
 
@@ -15,24 +14,6 @@ namespace etcdscope {
 namespace {
 
 constexpr int formatVersion = 1;
-
-QStringList textsOf(const EndpointSet &endpoints)
-{
-    QStringList texts;
-    const auto urls = endpoints.urls();
-    for (const QUrl &url : urls)
-        texts += endpointText(url);
-    return texts;
-}
-
-QStringList textsIn(const QJsonValue &value)
-{
-    QStringList texts;
-    const auto array = value.toArray();
-    for (const QJsonValue &text : array)
-        texts += text.toString();
-    return texts;
-}
 
 QString base64(const QByteArray &bytes)
 {
@@ -81,13 +62,10 @@ QJsonObject objectOf(const RememberedTab &tab)
     object.insert(u"workspaces", states);
     if (tab.tunnel.isSet())
         object.insert(QStringLiteral("tunnel"), tunnelToJson(tab.tunnel));
-    if (tab.tls.isSet()) {
-        Profile holder;
-        holder.tls = tab.tls;
-        object.insert(QStringLiteral("tls"), profileToJson(holder).value(u"tls"));
-    }
-    if (!tab.profile.isNull())
-        object.insert(QStringLiteral("profile"), tab.profile.toString());
+    if (!tab.id.isNull())
+        object.insert(QStringLiteral("profile"), tab.id.toString());
+    else if (tab.tls.isSet())
+        object.insert(QStringLiteral("tls"), profileToJson(tab).value(u"tls"));
     return object;
 }
 
@@ -95,12 +73,12 @@ RememberedTab tabIn(const QJsonObject &object)
 {
     RememberedTab tab;
     const auto at = [&object](const char *name) { return object.value(QLatin1String(name)); };
-    tab.profile = QUuid::fromString(at("profile").toString());
+    tab.id = QUuid::fromString(at("profile").toString());
     tab.name = at("name").toString();
     tab.environment = {choiceIn(at("environment"), Environment::Kind::Own), at("label").toString(),
                        at("colour").toString()};
-    tab.endpoints = textsIn(at("endpoints"));
-    tab.olderEndpoints = textsIn(at("olderEndpoints"));
+    tab.endpoints = at("endpoints").toVariant().toStringList();
+    tab.olderEndpoints = at("olderEndpoints").toVariant().toStringList();
     tab.api = choiceIn(at("api"), Profile::ApiChoice::V2);
     tab.basePath = at("basePath").toString();
     tab.versionPrefix = at("versionPrefix").toString();
@@ -124,6 +102,11 @@ RememberedTab tabIn(const QJsonObject &object)
 
 } // namespace
 
+RememberedTab RememberedTab::of(const Profile &profile)
+{
+    return tabIn(objectOf({profile, {}, {}}));
+}
+
 QString RememberedTab::title() const
 {
     if (!name.isEmpty())
@@ -135,38 +118,23 @@ QString RememberedTab::title() const
 
 bool RememberedTab::isOf(const SessionSettings &settings) const
 {
-    if (!profile.isNull() || !settings.profile.isNull())
-        return profile == settings.profile;
-    return endpoints == textsOf(settings.endpoints) && api == settings.api && prefixes == settings.prefixes &&
-           tunnel == settings.tunnel;
+    if (!id.isNull() || !settings.profile.isNull())
+        return id == settings.profile;
+    return endpoints == profileOf(settings).endpoints && api == settings.api &&
+           prefixes == settings.prefixes && tunnel == settings.tunnel;
 }
 
 Result<SessionSettings> RememberedTab::settings() const
 {
-    auto set = EndpointSet::parse(endpoints);
-    if (!set)
-        return set.error();
-    SessionSettings settings;
-    settings.name = name;
-    settings.endpoints = std::move(*set);
+    Result<SessionSettings> settings = sessionSettings(*this);
+    if (!settings)
+        return settings;
+    // `endpoints` have their ports by now, so they no longer tell which older ones to try.
+    settings->olderEndpoints.clear();
     for (const QString &older : olderEndpoints) {
         if (const auto url = EndpointSet::parseOne(older))
-            settings.olderEndpoints += *url;
+            settings->olderEndpoints += *url;
     }
-    settings.api = api;
-    if (const auto taken = takePathPrefixes(settings, basePath, versionPrefix); !taken)
-        return taken.error();
-    settings.prefixes = prefixes;
-    settings.separator = separator;
-    settings.transport = transport;
-    settings.tunnel = tunnel;
-    settings.tls = tls;
-    settings.loadMode = loadMode;
-    settings.environment = environment;
-    settings.readOnly = readOnly;
-    settings.keepWork = keepWork;
-    settings.isFromOthers = isFromOthers;
-    settings.profile = profile;
     return settings;
 }
 

@@ -13,28 +13,16 @@
 
 namespace etcdscope {
 
-/// A saved tab. It contains no secrets: a session finds the secrets through its profile.
-struct RememberedTab
+/// A saved tab. It contains no secrets: a session finds the secrets through its saved connection. `id` is
+/// that of the connection, or null for a tab that was opened by its address.
+struct RememberedTab : Profile
 {
-    QUuid profile; ///< null = opened by its address, without a profile
-    QString name;
-    Environment environment;
-    QStringList endpoints;
     QStringList olderEndpoints;
-    Profile::ApiChoice api = Profile::ApiChoice::Auto;
-    QString basePath;
-    QString versionPrefix;
-    QByteArrayList prefixes;
-    char separator = '/';
-    Transport transport = Transport::Auto;
-    TunnelSettings tunnel;
-    TlsSettings tls; ///< only without a profile
-    LoadMode loadMode = LoadMode::Everything;
-    bool readOnly = false;
-    bool keepWork = true;
-    bool isFromOthers = false; ///< as Profile::isFromOthers
-    QJsonObject workspaces;    ///< the states of the workspaces by their ids, see Workspace::saveState()
+    QJsonObject workspaces; ///< the states of the workspaces by their ids, see Workspace::saveState()
 
+    /// A tab with those settings of `profile` that the file keeps. The others, such as the user and the
+    /// proxy, have their defaults. `tls` is kept only if `id` is null.
+    [[nodiscard]] static RememberedTab of(const Profile &profile);
     /// The name, or else the address, as Session::name() will have it.
     [[nodiscard]] QString title() const;
     /// Whether a session with these settings belongs to this tab.

@@ -5,6 +5,7 @@
 #include "core/base/wholefile.h"
 #include "core/net/unixendpoint.h"
 #include "core/profiles/profilestore.h"
+#include "core/session/profilesettings.h"
 #include "ui/text/connections/profiletext.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/restoredpage.h"
@@ -155,7 +156,7 @@ QList<RestoredPage *> SessionRestore::pagesOf(const QUuid &profile) const
     QList<RestoredPage *> pages;
     for (QWidget *const tab : m_window.tabs()) {
         const auto page = m_pages.constFind(tab);
-        if (page != m_pages.cend() && page->profile == profile)
+        if (page != m_pages.cend() && page->id == profile)
             pages += static_cast<RestoredPage *>(tab);
     }
     return pages;
@@ -174,16 +175,9 @@ bool SessionRestore::request(const QUuid &profile)
 
 void SessionRestore::requestInFront(const Profile &profile)
 {
-    RememberedTab tab;
-    tab.profile = profile.id;
+    RememberedTab tab =
+        RememberedTab::of(profile); // it opens with these if its connection is removed meanwhile
     tab.name = profileTitle(profile);
-    tab.environment = profile.environment;
-    // The tab opens with these if its connection is removed meanwhile.
-    tab.endpoints = profile.endpoints;
-    tab.tunnel = profile.tunnel;
-    tab.readOnly = profile.readOnly;
-    tab.keepWork = profile.keepWork;
-    tab.isFromOthers = profile.isFromOthers;
     addPage(tab);
     m_window.showTab(int(m_window.tabs().size()) - 1);
     (void)request(profile.id);
@@ -191,7 +185,7 @@ void SessionRestore::requestInFront(const Profile &profile)
 
 void SessionRestore::waitForUser(const QUuid &profile)
 {
-    const auto waits = [&profile](const Awaited &one) { return one.tab.profile == profile; };
+    const auto waits = [&profile](const Awaited &one) { return one.tab.id == profile; };
     for (const Awaited &one : std::as_const(m_awaited)) {
         if (waits(one))
             one.page->waitForUser();
@@ -239,28 +233,12 @@ RememberedTab SessionRestore::tabOf(SessionView &view)
 {
     const Session &session = view.session();
     const SessionSettings &settings = session.settings();
-    RememberedTab tab;
-    tab.profile = settings.profile;
-    tab.name = settings.name;
-    tab.environment = settings.environment;
-    const auto urls = settings.endpoints.urls();
-    for (const QUrl &url : urls)
-        tab.endpoints += endpointText(url);
+    Profile profile = profileOf(settings);
+    profile.id = settings.profile;
+    profile.readOnly = settings.readOnly || session.isReadOnly();
+    RememberedTab tab = RememberedTab::of(profile);
     for (const QUrl &url : settings.olderEndpoints)
         tab.olderEndpoints += endpointText(url);
-    tab.api = settings.api;
-    tab.basePath = settings.basePath;
-    tab.versionPrefix = settings.versionPrefix;
-    tab.prefixes = settings.prefixes;
-    tab.separator = settings.separator;
-    tab.transport = settings.transport;
-    tab.tunnel = settings.tunnel;
-    if (settings.profile.isNull())
-        tab.tls = settings.tls;
-    tab.loadMode = settings.loadMode;
-    tab.readOnly = settings.readOnly || session.isReadOnly();
-    tab.keepWork = settings.keepWork;
-    tab.isFromOthers = settings.isFromOthers;
     if (settings.keepWork) // the states have names of keys
         tab.workspaces = view.workspaceStates();
     return tab;
@@ -293,7 +271,7 @@ RememberedTabs SessionRestore::current() const
         remembered.tabs.append(*found);
         // A tab has the settings with which it was opened.
         RememberedTab &tab = remembered.tabs.last();
-        if (const auto profile = m_profiles ? m_profiles->profile(tab.profile) : std::nullopt;
+        if (const auto profile = m_profiles ? m_profiles->profile(tab.id) : std::nullopt;
             profile && !profile->keepWork) {
             tab.keepWork = false;
             tab.workspaces = {};

@@ -84,9 +84,9 @@ SessionView *TabOpener::openByAddress(SessionSettings settings, Prompting prompt
 /// Opens a tab of an earlier run by its saved connection if that still exists, and otherwise by its address.
 void TabOpener::openRemembered(const RememberedTab &tab, Prompting prompting)
 {
-    if (const auto profile = m_profiles.store.profile(tab.profile)) {
+    if (const auto profile = m_profiles.store.profile(tab.id)) {
         if (prompting == Prompting::Allowed)
-            m_profiles.connections.open(tab.profile, &m_window);
+            m_profiles.connections.open(tab.id, &m_window);
         else
             openWithoutPrompt(*profile);
         return;

@@ -88,7 +88,7 @@ void TestApplication::problemsAreSaidWhereOneIs()
     if (front == QLatin1String("restored") || front == QLatin1String("none")) {
         RememberedTabs tabs;
         RememberedTab tab;
-        tab.profile = QUuid(QStringLiteral("11111111-2222-3333-4444-555555555555"));
+        tab.id = QUuid(QStringLiteral("11111111-2222-3333-4444-555555555555"));
         tab.name = QStringLiteral("payments");
         tabs.tabs = {tab};
         QVERIFY(write(path("tabs.json"), tabs.toJson()));
@@ -277,8 +277,8 @@ void TestApplication::whatOpensByItselfTakesTheTabItHad()
         tab.endpoints = {QStringLiteral("http://") + deafAddress()};
         tabs.tabs += tab;
     }
-    tabs.tabs[1].profile = QUuid(QStringLiteral("33333333-2222-3333-4444-555555555555"));
-    tabs.tabs[2].profile = QUuid(QStringLiteral("11111111-2222-3333-4444-555555555555"));
+    tabs.tabs[1].id = QUuid(QStringLiteral("33333333-2222-3333-4444-555555555555"));
+    tabs.tabs[2].id = QUuid(QStringLiteral("11111111-2222-3333-4444-555555555555"));
     QVERIFY(write(path("tabs.json"), tabs.toJson()));
     ProgramRun run(*m_folder);
     const auto names = [&run] {

@@ -117,7 +117,7 @@ private slots:
 void TestSessionRestore::tabsSurviveTheFile()
 {
     RememberedTab tab = tabOn(QStringLiteral("10.0.0.1:2379"));
-    tab.profile = QUuid::createUuid();
+    tab.id = QUuid::createUuid();
     tab.environment = {Environment::Kind::Production, QStringLiteral("LIVE"), QStringLiteral("#ff0000")};
     tab.prefixes = {QByteArray("/a\0\xff", 4), "/b"};
     tab.separator = '\xff';
