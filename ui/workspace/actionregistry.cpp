@@ -17,17 +17,11 @@ namespace etcdscope {
 
 namespace {
 
-constexpr auto IdProperty = "etcdscopeId";
+constexpr auto SpecProperty = "etcdscopeSpec";
 /// The owner of an action sets this while faulty input disables it: a QPointer to a QAction that shows the
 /// fault.
 constexpr auto FaultProperty = "etcdscopeFault";
-constexpr auto GroupProperty = "etcdscopeGroup";
-constexpr auto EffectProperty = "etcdscopeEffect";
-constexpr auto SectionProperty = "etcdscopeSection";
-constexpr auto RareProperty = "etcdscopeRare";
 constexpr auto InapplicableProperty = "etcdscopeInapplicable";
-constexpr auto TermsProperty = "etcdscopeTerms";
-constexpr auto OtherPagesProperty = "etcdscopeOnOtherPages";
 constexpr auto HiddenProperty = "etcdscopePageHidden";
 constexpr auto OwnReasonProperty = "etcdscopeOwnReason";
 constexpr auto ReasonProperty = "etcdscopeReason";
@@ -102,21 +96,15 @@ ActionRegistry::ActionRegistry(QObject *parent)
     QCoreApplication::instance()->installEventFilter(this); // for the shortcuts of disabled actions
 }
 
-QAction *ActionRegistry::add(QWidget *widget, const Spec &spec)
+QAction *ActionRegistry::add(QWidget *widget, Spec spec)
 {
     Q_ASSERT(widget);
     Q_ASSERT(!spec.id.isEmpty());
     auto *action = new QAction(spec.text, widget);
     action->setObjectName(QString::fromLatin1(spec.id));
-    action->setProperty(IdProperty, spec.id);
-    action->setProperty(GroupProperty, spec.group);
-    action->setProperty(EffectProperty, int(spec.effect));
-    action->setProperty(
-        SectionProperty,
-        int(spec.section == MenuSection::Other ? sectionOfPageCommand(spec.id) : spec.section));
-    action->setProperty(RareProperty, spec.isRare);
-    action->setProperty(TermsProperty, spec.terms);
-    action->setProperty(OtherPagesProperty, int(spec.onOtherPages));
+    if (spec.section == MenuSection::Other)
+        spec.section = sectionOfPageCommand(spec.id);
+    action->setProperty(SpecProperty, QVariant::fromValue(spec));
     action->setShortcuts(spec.shortcuts);
 #ifdef Q_OS_WIN
     // There, Redo is Ctrl+Y as well, and that is the key which the Edit menu presses.
@@ -152,45 +140,17 @@ QList<QAction *> ActionRegistry::actionsIn(const QWidget &scope) const
     return found;
 }
 
-QByteArray ActionRegistry::idOf(const QAction *action)
+ActionRegistry::Spec ActionRegistry::specOf(const QAction *action)
 {
-    return action->property(IdProperty).toByteArray();
-}
-
-QString ActionRegistry::groupOf(const QAction *action)
-{
-    return action->property(GroupProperty).toString();
-}
-
-ActionRegistry::Effect ActionRegistry::effectOf(const QAction *action)
-{
-    return Effect(action->property(EffectProperty).toInt());
-}
-
-MenuSection ActionRegistry::sectionOf(const QAction *action)
-{
-    return MenuSection(action->property(SectionProperty).toInt());
-}
-
-bool ActionRegistry::isRare(const QAction *action)
-{
-    return action->property(RareProperty).toBool();
-}
-
-QStringList ActionRegistry::termsOf(const QAction *action)
-{
-    return action->property(TermsProperty).toStringList();
-}
-
-ActionRegistry::OnOtherPages ActionRegistry::onOtherPagesOf(const QAction *action)
-{
-    return OnOtherPages(action->property(OtherPagesProperty).toInt());
+    return action->property(SpecProperty).value<Spec>();
 }
 
 void ActionRegistry::offerOnAllPages(const QList<QAction *> &actions)
 {
     for (QAction *const action : actions) {
-        action->setProperty(OtherPagesProperty, int(OnOtherPages::OpensPage));
+        Spec spec = specOf(action);
+        spec.onOtherPages = OnOtherPages::OpensPage;
+        action->setProperty(SpecProperty, QVariant::fromValue(spec));
         applyReason(*action);
     }
 }

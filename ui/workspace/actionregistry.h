@@ -62,7 +62,7 @@ public:
 
     /// Creates and registers an action. `widget` owns the action and is the scope of its shortcuts. The
     /// action stays registered until it is destroyed. Each session registers the same ids once.
-    QAction *add(QWidget *widget, const Spec &spec);
+    QAction *add(QWidget *widget, Spec spec);
 
     /// Returns all existing actions, in the order in which they were registered.
     [[nodiscard]] QList<QAction *> actions() const;
@@ -70,13 +70,18 @@ public:
     [[nodiscard]] QList<QAction *> actionsIn(const QWidget &scope) const;
     /// Call this before a menu or the palette shows the actions.
     void prepareListing() { emit aboutToBeListed(); }
-    [[nodiscard]] static QByteArray idOf(const QAction *action);
-    [[nodiscard]] static QString groupOf(const QAction *action);
-    [[nodiscard]] static Effect effectOf(const QAction *action);
-    [[nodiscard]] static MenuSection sectionOf(const QAction *action);
-    [[nodiscard]] static bool isRare(const QAction *action);
-    [[nodiscard]] static QStringList termsOf(const QAction *action);
-    [[nodiscard]] static OnOtherPages onOtherPagesOf(const QAction *action);
+    /// The Spec with which the action was registered; the default Spec for any other action.
+    [[nodiscard]] static Spec specOf(const QAction *action);
+    [[nodiscard]] static QByteArray idOf(const QAction *action) { return specOf(action).id; }
+    [[nodiscard]] static QString groupOf(const QAction *action) { return specOf(action).group; }
+    [[nodiscard]] static Effect effectOf(const QAction *action) { return specOf(action).effect; }
+    [[nodiscard]] static MenuSection sectionOf(const QAction *action) { return specOf(action).section; }
+    [[nodiscard]] static bool isRare(const QAction *action) { return specOf(action).isRare; }
+    [[nodiscard]] static QStringList termsOf(const QAction *action) { return specOf(action).terms; }
+    [[nodiscard]] static OnOtherPages onOtherPagesOf(const QAction *action)
+    {
+        return specOf(action).onOtherPages;
+    }
     /// Sets OnOtherPages::OpensPage for these actions.
     static void offerOnAllPages(const QList<QAction *> &actions);
 
