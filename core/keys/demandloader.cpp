@@ -35,13 +35,7 @@ DemandLoader::DemandLoader(KeyStore &store, KeyIndex &index, QObject *parent)
     , m_index(index)
     , m_reader(store, index)
 {
-    connect(&m_reader, &DirectoryReader::progressed, this, [this] {
-        const QPointer<DemandLoader> alive(this);
-        if (!std::exchange(m_haveFirstRows, true))
-            emit firstRows();
-        if (alive)
-            emit progressed();
-    });
+    connect(&m_reader, &DirectoryReader::progressed, this, &DemandLoader::announceRows);
     m_reader.setIsRead([this](QByteArrayView prefix) { return m_opened.contains(prefix.toByteArray()); });
     connect(&m_reader, &DirectoryReader::finished, this, &DemandLoader::readFinished);
     m_sweep.setInterval(0);
@@ -50,15 +44,8 @@ DemandLoader::DemandLoader(KeyStore &store, KeyIndex &index, QObject *parent)
 
 void DemandLoader::start(const KeyRanges &ranges, bool compare, Position notBefore)
 {
-    cancel();
-    m_ranges = ranges;
-    m_compare = compare;
-    m_notBefore = notBefore;
-    m_position = {};
-    m_otherHistory = false;
-    m_haveFirstRows = false;
+    begin(ranges, compare, notBefore);
     m_readError.reset();
-    m_active = true;
     const QByteArray top = topOf(ranges.hull(), m_index.separator());
     m_waiting.push_back(top);
     if (compare) {

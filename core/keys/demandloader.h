@@ -28,12 +28,7 @@ public:
     void resume() override;
     void cancel() override;
     void open(const QByteArray &prefix) override;
-    [[nodiscard]] bool isActive() const override { return m_active; }
     [[nodiscard]] bool holdsChanges() const override { return isReading(); }
-    /// The position of the first directory that was read since start().
-    [[nodiscard]] Position position() const override { return m_position; }
-    [[nodiscard]] quint64 clusterId() const override { return m_clusterId; }
-    [[nodiscard]] bool isOtherHistory() const override { return m_otherHistory; }
     [[nodiscard]] const std::optional<KeyRange> &refused() const override { return m_reader.refused(); }
 
     /// A directory is being read, for start() or for open(). reader() knows which one.
@@ -51,17 +46,9 @@ private:
     KeyIndex &m_index;
     DirectoryReader m_reader;
     QTimer m_sweep;
-    KeyRanges m_ranges;
     std::deque<QByteArray> m_waiting;
     std::set<QByteArray> m_opened;
     std::optional<Error> m_readError;
-    Position m_position;
-    Position m_notBefore;
-    quint64 m_clusterId = 0;
-    bool m_active = false;
-    bool m_compare = false;
-    bool m_haveFirstRows = false;
-    bool m_otherHistory = false;
 };
 
 } // namespace etcdscope

@@ -72,17 +72,10 @@ IndexLoader::~IndexLoader() = default;
 
 void IndexLoader::start(const KeyRanges &ranges, bool compare, Position notBefore)
 {
-    cancel();
-    m_otherHistory = false;
-    m_notBefore = notBefore;
-    m_ranges = ranges;
+    begin(ranges, compare, notBefore);
     m_refused.reset();
-    m_compare = compare;
-    m_position = {};
     m_loaded = 0;
     m_total = 0;
-    m_haveFirstRows = false;
-    m_active = true;
     if (compare)
         m_index.beginComparison();
     m_streams = m_store.features().streams;
@@ -196,15 +189,6 @@ void IndexLoader::useScout(bool isLarge)
     m_scout = std::make_unique<RowScout>(m_store, m_index);
     connect(m_scout.get(), &RowScout::found, this, &IndexLoader::announceRows);
     connect(m_scout.get(), &RowScout::searched, this, &IndexLoader::followScout);
-}
-
-void IndexLoader::announceRows()
-{
-    const QPointer<IndexLoader> alive(this);
-    if (!std::exchange(m_haveFirstRows, true))
-        emit firstRows();
-    if (alive)
-        emit progressed();
 }
 
 /// Scouted keys that are older than the listing may be gone in it, so they have to be compared. Newer ones

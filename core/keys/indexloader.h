@@ -49,15 +49,9 @@ public:
     void useScout(bool isLarge);
     /// Says from which cluster the keys in the index are, if this loader has not read them.
     void setClusterId(quint64 clusterId) { m_clusterId = clusterId; }
-    [[nodiscard]] bool isActive() const override { return m_active; }
-    /// A store without history has one position for each range. This is that of the first range. The others
-    /// were read later, so watches from here on miss no change.
-    [[nodiscard]] Position position() const override { return m_position; }
     /// Counts a range once its first page has come. With streams or steps it is 0 until all ranges are
     /// counted.
     [[nodiscard]] qint64 total() const override { return m_total; }
-    [[nodiscard]] quint64 clusterId() const override { return m_clusterId; }
-    [[nodiscard]] bool isOtherHistory() const override { return m_otherHistory; }
     [[nodiscard]] const std::optional<KeyRange> &refused() const override { return m_refused; }
     /// How many keys were read since start().
     [[nodiscard]] qint64 loaded() const { return m_loaded; }
@@ -82,7 +76,6 @@ private:
     void followScout();
     void addStep(const KeyRange &rest);
     void count();
-    void announceRows();
     void stopScout(Position listed);
     void startPage(const Interval &interval);
     void startProbe(const QByteArray &lastKey, const KeyRange &rest, qint64 count, qsizetype depth,
@@ -110,19 +103,11 @@ private:
     Call<qint64> m_count;
     std::vector<std::unique_ptr<Page>> m_pages; // in flight
     std::deque<Interval> m_waiting;
-    KeyRanges m_ranges;
     std::optional<KeyRange> m_refused;
-    Position m_position;
-    Position m_notBefore;
-    quint64 m_clusterId = 0;
     quint64 m_run = 0; // counts start() and cancel(), because a slot may call them
     qint64 m_loaded = 0;
     qint64 m_total = 0;
-    bool m_active = false;
-    bool m_compare = false;
     bool m_streams = false;
-    bool m_haveFirstRows = false;
-    bool m_otherHistory = false;
     bool m_isLarge = false;
     bool m_isLed = false; // by the scout, without a first page
 };

@@ -6,8 +6,10 @@
 #include "core/store/keyranges.h"
 
 #include <QObject>
+#include <QPointer>
 
 #include <optional>
+#include <utility>
 
 namespace etcdscope {
 
@@ -36,20 +38,22 @@ public:
     virtual void open(const QByteArray & /*prefix*/) {}
 
     /// Between start() or resume() and finished().
-    [[nodiscard]] virtual bool isActive() const = 0;
+    [[nodiscard]] bool isActive() const { return m_active; }
     /// A directory is being read. Changes from a watch have to wait, because nothing may get into the index
     /// that is newer than the directory's keys.
     [[nodiscard]] virtual bool holdsChanges() const { return false; }
-    /// The position of the keys that are read; invalid until the first of them have come.
-    [[nodiscard]] virtual Position position() const = 0;
+    /// The position of the keys that are read; invalid until the first of them have come. If the ranges or
+    /// directories have a position each, this is that of the first. The others were read later, so watches
+    /// from here on miss no change.
+    [[nodiscard]] Position position() const { return m_position; }
     /// How many keys the ranges are known to have; 0 when the index itself counts those that were not read.
     [[nodiscard]] virtual qint64 total() const { return 0; }
     /// The cluster that answered last, also before start(); 0 = not known.
-    [[nodiscard]] virtual quint64 clusterId() const = 0;
+    [[nodiscard]] quint64 clusterId() const { return m_clusterId; }
     /// After finished() with ErrorKind::Compacted: another cluster answers now, or one whose data was
     /// restored from a backup. Its revisions cannot be compared with those in the index. Clear the index
     /// before start().
-    [[nodiscard]] virtual bool isOtherHistory() const = 0;
+    [[nodiscard]] bool isOtherHistory() const { return m_otherHistory; }
     /// After finished() with ErrorKind::PermissionDenied: the range that the server refused.
     [[nodiscard]] virtual const std::optional<KeyRange> &refused() const = 0;
 
@@ -60,6 +64,38 @@ signals:
     void progressed();
     /// ErrorKind::Compacted means that the server has forgotten the position. Call start() again.
     void finished(const std::optional<etcdscope::Error> &error);
+
+protected:
+    /// Cancels what is under way, and sets the members below for the arguments of start().
+    void begin(const KeyRanges &ranges, bool compare, Position notBefore)
+    {
+        cancel();
+        m_ranges = ranges;
+        m_compare = compare;
+        m_notBefore = notBefore;
+        m_position = {};
+        m_otherHistory = false;
+        m_haveFirstRows = false;
+        m_active = true;
+    }
+
+    void announceRows()
+    {
+        const QPointer<KeyLoader> alive(this);
+        if (!std::exchange(m_haveFirstRows, true))
+            emit firstRows();
+        if (alive)
+            emit progressed();
+    }
+
+    KeyRanges m_ranges;
+    Position m_position;
+    Position m_notBefore;
+    quint64 m_clusterId = 0;
+    bool m_active = false;
+    bool m_compare = false;
+    bool m_haveFirstRows = false;
+    bool m_otherHistory = false;
 };
 
 } // namespace etcdscope
