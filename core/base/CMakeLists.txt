@@ -46,6 +46,7 @@ etcdscope_room(
   printable.cpp
   printable.h
   refusingalarm.h
+  resetlater.h
   result.h
   searchpath.cpp
   searchpath.h

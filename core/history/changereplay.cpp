@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/history/changereplay.h"
 
+#include "core/base/resetlater.h"
 #include "core/keys/watchedchanges.h"
 
 #include <algorithm>
@@ -73,10 +74,7 @@ void ChangeReplay::endAfterSilence()
 void ChangeReplay::end(State state)
 {
     m_silence.stop();
-    ChangeStream *const stream = m_stream.release();
-    stream->disconnect(this);
-    stream->setParent(this);
-    stream->deleteLater(); // it may be the sender
+    resetLater(m_stream, this);
     m_state = state;
     emit stateChanged();
 }

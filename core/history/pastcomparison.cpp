@@ -3,6 +3,7 @@
 
 #include "core/base/foreachcall.h"
 #include "core/base/onworker.h"
+#include "core/base/resetlater.h"
 #include "core/edit/keyspace.h"
 #include "core/history/indexscan.h"
 #include "core/history/paststore.h"
@@ -75,11 +76,7 @@ void PastComparison::takeChanges()
 void PastComparison::stopWatching()
 {
     m_patience.stop();
-    if (ChangeStream *const stream = m_stream.release()) {
-        stream->disconnect(this);
-        stream->setParent(this);
-        stream->deleteLater(); // it may be the sender
-    }
+    resetLater(m_stream, this);
 }
 
 void PastComparison::useIndexes()

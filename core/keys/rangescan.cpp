@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/rangescan.h"
 
+#include "core/base/resetlater.h"
 #include "core/keys/keycuts.h"
 #include "core/keys/keyindex.h"
 
@@ -100,7 +101,7 @@ void RangeScan::requeueParts()
     for (const auto &part : m_parts) {
         m_ranges.push_back(part->lastKey.isEmpty() ? part->range
                                                    : part->range.startingAt(successorOf(part->lastKey)));
-        drop(*part);
+        resetLater(part->listing, this);
     }
     m_parts.clear();
     if (!isInOrder())
@@ -315,18 +316,9 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
         m_partSize = std::clamp<qint64>(size, 4, largest);
         m_knowsSizes = true;
     }
-    drop(*part);
+    resetLater(part->listing, this);
     std::erase_if(m_parts, [part](const auto &one) { return one.get() == part; });
     proceed([this] { pump(); });
-}
-
-/// The listing may be the sender.
-void RangeScan::drop(Part &part)
-{
-    Listing *const listing = part.listing.release();
-    listing->disconnect(this);
-    listing->setParent(this); // it must not outlive the store
-    listing->deleteLater();
 }
 
 } // namespace etcdscope

@@ -82,7 +82,6 @@ private:
     [[nodiscard]] std::optional<KeyRange> nextRange();
     void queueRest(const Part &part);
     bool take(Part &part, qsizetype leastBytes);
-    void drop(Part &part);
     void requeueParts();
     void partFinished(Part *part, const std::optional<Error> &error);
 

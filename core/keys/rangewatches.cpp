@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/rangewatches.h"
 
+#include "core/base/resetlater.h"
 #include "core/keys/batchpacer.h"
 #include "core/keys/valuepreviews.h"
 #include "core/keys/watchlag.h"
@@ -144,15 +145,10 @@ void RangeWatches::close()
     m_ask.stop();
     m_successors.clear();
     for (Watch &watch : m_watches) {
-        if (ChangeStream *const stream = watch.stream.release()) {
-            m_lastTerm = std::max(m_lastTerm, stream->term());
-            stream->disconnect(this);
-            if (watch.ended) {
-                stream->setParent(this); // it must not outlive the store
-                stream->deleteLater();   // it may be the sender
-            } else {
-                delete stream;
-            }
+        if (watch.stream) {
+            m_lastTerm = std::max(m_lastTerm, watch.stream->term());
+            watch.stream->disconnect(this);
+            watch.ended ? resetLater(watch.stream, this) : watch.stream.reset();
         }
         watch.openedAt.reset();
         watch.taken = {};

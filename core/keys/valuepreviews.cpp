@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/onworker.h"
+#include "core/base/resetlater.h"
 
 namespace etcdscope {
 
@@ -67,7 +68,7 @@ void ValuePreviews::stop()
 {
     ++m_stops;
     for (Run &run : m_runs)
-        dropListing(run);
+        resetLater(run.listing, this);
     m_runs.clear();
 }
 
@@ -288,7 +289,7 @@ void ValuePreviews::finished(Run &run, const std::optional<Error> &error)
     takePending(run);
     if (m_stops != stops)
         return; // a slot has called read() or stop()
-    dropListing(run);
+    resetLater(run.listing, this);
     // A user may read some keys and not others.
     if (error && error->kind != ErrorKind::PermissionDenied)
         return stop();
@@ -304,16 +305,6 @@ void ValuePreviews::finished(Run &run, const std::optional<Error> &error)
     run.atOnce = nextAtOnce(run.atOnce, run.came, run.cameBytes);
     m_runs.remove_if([](const Run &one) { return one.keys.empty(); });
     startRuns();
-}
-
-void ValuePreviews::dropListing(Run &run)
-{
-    // The listing may be the sender of the signal that is being handled, so it is deleted later.
-    if (auto *const listing = run.listing.release()) {
-        listing->disconnect(this);
-        listing->setParent(this); // it must not outlive the store
-        listing->deleteLater();
-    }
 }
 
 void ValuePreviews::forgetOldest()

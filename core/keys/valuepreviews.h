@@ -107,7 +107,6 @@ private:
     void readNext(Run &run);
     void takePending(Run &run);
     void finished(Run &run, const std::optional<Error> &error);
-    void dropListing(Run &run);
     void forgetOldest();
 
     KeyStore &m_store;

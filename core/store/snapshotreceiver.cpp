@@ -2,6 +2,7 @@
 #include "core/store/snapshotreceiver.h"
 
 #include "core/base/background.h"
+#include "core/base/resetlater.h"
 #include "core/store/sha256.h"
 #include "core/store/snapshotstream.h"
 
@@ -53,9 +54,7 @@ void SnapshotReceiver::stop()
 {
     if (!m_stream)
         return;
-    m_stream->disconnect(this);
-    m_stream->setParent(this);
-    m_stream.release()->deleteLater(); // stop() may run inside one of the stream's signals
+    resetLater(m_stream, this);
     destroyWorkOnWorker();
 }
 

@@ -2,6 +2,7 @@
 #include "core/watch/watcher.h"
 
 #include "core/base/foreachcall.h"
+#include "core/base/resetlater.h"
 #include "core/base/steadytime.h"
 #include "core/edit/deletioncauses.h"
 #include "core/edit/keyspace.h"
@@ -122,11 +123,7 @@ void Watcher::close()
     m_lagCheck.stop();
     m_lag.clear();
     m_call.cancel();
-    if (ChangeStream *const stream = m_stream.release()) {
-        stream->disconnect(this);
-        stream->setParent(this);
-        stream->deleteLater(); // it may be the sender
-    }
+    resetLater(m_stream, this);
 }
 
 void Watcher::rest(State state, const std::optional<Error> &error)
