@@ -2,13 +2,12 @@
 #include "app/storage/waitingwork.h"
 
 #include "app/storage/workoffer.h"
-#include "core/base/fileaccess.h"
 #include "core/base/fileclaim.h"
+#include "core/base/storedfile.h"
 #include "core/base/wholefile.h"
 #include "core/edit/savedwork.h"
 
 #include <QDir>
-#include <QFile>
 #include <QFileInfo>
 
 namespace etcdscope {
@@ -18,10 +17,7 @@ namespace {
 /// Reads the file without locking it, so no tab has to wait. That is safe, as it is replaced atomically.
 Result<QByteArray> readWorkFile(const QString &path)
 {
-    QFile file(path);
-    if (!openFile(file, QIODevice::ReadOnly))
-        return Error::local(file.errorString());
-    return file.readAll();
+    return StoredFile::readBytes(path, std::numeric_limits<qint64>::max());
 }
 
 Result<WorkSummary> summaryOfWorkFile(const Result<QByteArray> &bytes)

@@ -5,6 +5,7 @@
 #include "core/edit/keyspace.h"
 #include "core/history/deletionsearch.h"
 #include "core/history/indexscan.h"
+#include "core/store/listedpage.h"
 
 #include <algorithm>
 #include <memory>
@@ -15,30 +16,25 @@ namespace etcdscope {
 namespace {
 
 /// Asks the server for the newest modRevision in `range`. That needs a sort, so prefer a complete index.
-Call<qint64> requestLastWrite(KeyStore &store, const KeyRange &range)
+Call<qint64> requestLastWrite(KeySpace &keys, const KeyRange &range)
 {
-    const Promise<qint64> promise;
-    Listing *const listing = store
-                                 .list({.range = range,
-                                        .limit = 1,
-                                        .sort = ListQuery::Sort::ModRevision,
-                                        .descending = true,
-                                        .keysOnly = true})
-                                 .release();
-    promise.onCancel([listing] { delete listing; });
-    QObject::connect(
-        listing, &Listing::finished, listing, [listing, promise](const std::optional<Error> &error) {
-            listing->deleteLater();
-            const qint64 last = listing->pending().isEmpty() ? 0 : listing->pending().at(0).modRevision;
-            promise.finish(error ? Result<qint64>(*error) : last);
+    const ListQuery query{.range = range,
+                          .limit = 1,
+                          .sort = ListQuery::Sort::ModRevision,
+                          .descending = true,
+                          .keysOnly = true};
+    return listPage(keys.store(), query, &keys.feed())
+        .transform([](const Result<ListedPage> &page) -> Result<qint64> {
+            if (!page)
+                return page.error();
+            return page->entries.isEmpty() ? 0 : page->entries.at(0).modRevision;
         });
-    return promise.call();
 }
 
 Call<qint64> findLastWrite(KeySpace &keys, const KeyRanges &ranges)
 {
     if (!keys.feed().isComplete())
-        return requestLastWrite(keys.store(), ranges.hull());
+        return requestLastWrite(keys, ranges.hull());
     const auto last = std::make_shared<qint64>(0);
     const auto visit = [last](QByteArrayView, const KeyIndex::Row &row) {
         *last = std::max(*last, row.modRevision);

@@ -23,6 +23,11 @@ struct PastValue
     KeyLease lease = {};
     std::optional<Error> error = {}; ///< why it is Unknown; empty if it was compacted or never kept
 
+    /// The known state of a key; an empty `entry` means that the key did not exist.
+    [[nodiscard]] static PastValue of(const std::optional<Entry> &entry)
+    {
+        return entry ? PastValue{State::Known, entry->value, entry->lease} : PastValue{State::Known};
+    }
     [[nodiscard]] bool isKnown() const { return state == State::Known; }
 };
 

@@ -32,12 +32,6 @@ struct PatchedKey
     bool isMerged = false;
 };
 
-PastValue pastValueOfState(const KeyState &state)
-{
-    return state ? PastValue{PastValue::State::Known, state->value, state->lease}
-                 : PastValue{PastValue::State::Known};
-}
-
 bool isSameState(const PastValue &one, const PastValue &other)
 {
     return one.bytes == other.bytes &&
@@ -48,7 +42,7 @@ bool isSameState(const PastValue &one, const PastValue &other)
 PatchedKey patchedKey(const QByteArray &key, const PastValue &from, const PastValue &to, KeyState onto,
                       const Encoding &encoding)
 {
-    const PastValue present = pastValueOfState(onto);
+    const PastValue present = PastValue::of(onto);
     if (isSameState(from, to) || isSameState(present, to))
         return {onto};
     if (!to.bytes)
@@ -97,7 +91,7 @@ void planKeyRevert(std::span<const KeyChange> changes, const KeyState &now, cons
         PatchedKey reverted = patchedKey(key, change->after, change->before, wanted, encoding);
         if (!reverted.isClean) {
             base = patchedKey(key, change->before, change->after, base, encoding).state;
-            if (isSameState(pastValueOfState(base), pastValueOfState(now))) // the stage would see no conflict
+            if (isSameState(PastValue::of(base), PastValue::of(now))) // the stage would see no conflict
                 base = wanted;
             if (base)
                 base->modRevision = change->revision;
@@ -125,8 +119,7 @@ void planKeyRestore(std::span<const KeyChange> versions, const KeyState &now, co
     const KeyChange &version = versions.back();
     if (!version.after.isKnown())
         return plan.unavailable.append(version.key);
-    const KeyState wanted =
-        patchedKey(version.key, pastValueOfState(now), version.after, now, encoding).state;
+    const KeyState wanted = patchedKey(version.key, PastValue::of(now), version.after, now, encoding).state;
     if (const SharedChange change = changeTowardsState(wanted, now, plan)) {
         plan.changes += change;
         if (wanted && !version.after.lease.isKnown())

@@ -2,6 +2,7 @@
 #include "core/keys/keymatcher.h"
 
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 #include "core/keys/decodedkey.h"
 
 #include <algorithm>
@@ -23,11 +24,6 @@ QString limits()
 char lower(char c)
 {
     return char(c + ((uchar(c - 'A') < 26) << 5));
-}
-
-bool isAscii(QByteArrayView bytes)
-{
-    return std::ranges::all_of(bytes, [](char c) { return uchar(c) < 0x80; });
 }
 
 } // namespace
@@ -67,7 +63,7 @@ void KeyMatcher::setSubstring(const QByteArray &bytes, bool isEscaped)
     if (m_pattern.matchCase)
         return;
     // Who writes an escape asks for bytes; those have no case beyond ASCII.
-    m_asText = !isEscaped && !isAscii(bytes);
+    m_asText = !isEscaped && !isAsciiText(bytes);
     if (m_asText)
         m_text = m_pattern.text;
     std::ranges::transform(m_bytes, m_bytes.begin(), lower);

@@ -2,6 +2,7 @@
 #include "core/keys/wildcardpattern.h"
 
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 #include "core/keys/decodedkey.h"
 
 #include <QRegularExpression>
@@ -20,11 +21,6 @@ constexpr char32_t firstRawByte = 0x11'0000;
 char32_t foldedAscii(char32_t character)
 {
     return character - U'A' < 26 ? character + (U'a' - U'A') : character;
-}
-
-bool hasOnlyAscii(QByteArrayView bytes)
-{
-    return std::ranges::all_of(bytes, [](char byte) { return uchar(byte) < 0x80; });
 }
 
 /// Decodes `key` to code points. `offsets` receives each character's byte offset, and then the key's size.
@@ -90,7 +86,7 @@ bool matchPieces(const std::vector<std::u32string> &pieces, qsizetype size, Char
 
 WildcardPattern::WildcardPattern(const QString &text, bool matchCase)
     : m_matchCase(matchCase)
-    , m_isAscii(hasOnlyAscii(fromPrintable(text)))
+    , m_isAscii(isAsciiText(fromPrintable(text)))
     , m_hasQuestionMark(text.contains(u'?'))
 {
     for (const QString &piece : text.split(u'*')) {
@@ -108,7 +104,7 @@ bool WildcardPattern::matches(QByteArrayView key, std::vector<ByteRange> *marks)
 {
     if (m_pieces.empty())
         return false;
-    if (m_isAscii && (!m_hasQuestionMark || hasOnlyAscii(key))) {
+    if (m_isAscii && (!m_hasQuestionMark || isAsciiText(key))) {
         const auto byteAt = [this, key](qsizetype at) {
             const char32_t byte = uchar(key[at]);
             return m_matchCase ? byte : foldedAscii(byte);

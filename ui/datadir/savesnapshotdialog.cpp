@@ -281,7 +281,7 @@ void SaveSnapshotDialog::chooseFile()
 void SaveSnapshotDialog::save(const QString &path)
 {
     const SnapshotFacts &facts = m_source.facts();
-    QString refusal = savePathRefusal(facts, path);
+    QString refusal = recoveredFilesRefusal(facts, path);
     if (refusal.isEmpty())
         refusal = savePathRefusal(m_openTabs, path);
     if (refusal.isEmpty() && QFileInfo(path) == QFileInfo(facts.path))

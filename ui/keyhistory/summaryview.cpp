@@ -39,14 +39,11 @@ namespace {
 /// A state whose value is not known is Unknown, and so is not searched.
 KeyChange keyChangeOfSummary(const PastChange &change)
 {
-    const auto stateOf = [](const std::optional<Entry> &entry) {
-        return entry ? PastValue{PastValue::State::Known, entry->value, entry->lease}
-                     : PastValue{PastValue::State::Known};
-    };
     return {.key = change.key,
             .revision = change.now ? change.now->modRevision : 0,
-            .before = change.isOldValueKnown() ? stateOf(change.then) : PastValue{PastValue::State::Unknown},
-            .after = stateOf(change.now)};
+            .before =
+                change.isOldValueKnown() ? PastValue::of(change.then) : PastValue{PastValue::State::Unknown},
+            .after = PastValue::of(change.now)};
 }
 
 } // namespace

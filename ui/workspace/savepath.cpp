@@ -41,16 +41,12 @@ void askToReplace(QWidget &window, const QString &path, const std::function<void
 
 } // namespace
 
-QString savePathRefusal(const SnapshotFacts &opened, const QString &path)
-{
-    return recoveredFilesRefusal(opened, path);
-}
-
 QString savePathRefusal(const OpenTabs &openTabs, const QString &path)
 {
     for (const Session *const session : openTabs.sessions()) {
         const SnapshotInfo *const file = session->snapshot();
-        if (QString refusal = file ? savePathRefusal(file->facts(), path) : QString(); !refusal.isEmpty())
+        if (QString refusal = file ? recoveredFilesRefusal(file->facts(), path) : QString();
+            !refusal.isEmpty())
             return refusal;
     }
     return {};

@@ -13,13 +13,9 @@ namespace etcdscope {
 
 class OpenTabs;
 
-struct SnapshotFacts;
-
-/// Why the user may not save at `path`, as sentences; empty when the user may. Nothing is saved inside an
-/// opened data directory, over its archive, or over a damaged file that was salvaged. Links are followed. An
-/// existing folder that contains one of these is refused too, because an export writes below it.
-[[nodiscard]] QString savePathRefusal(const SnapshotFacts &opened, const QString &path);
-/// Checks `path` against the files of all tabs of a window.
+/// Why the user may not save at `path`, as sentences; empty when the user may. Nothing is saved inside a
+/// data directory that a tab has open, over its archive, or over a damaged file that was salvaged. Links are
+/// followed. An existing folder that contains one of these is refused too, because an export writes below it.
 [[nodiscard]] QString savePathRefusal(const OpenTabs &openTabs, const QString &path);
 
 /// Preselects `name`. On Windows, if the user types a name without an extension, it gets that of `name`.
