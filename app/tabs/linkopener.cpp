@@ -14,7 +14,6 @@
 #include "ui/window/sessionview.h"
 #include "ui/window/startpage.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -25,18 +24,16 @@ namespace {
 void showLinkedItem(SessionView &view, const EtcdLink &link)
 {
     const Api api = link.isV2 ? Api::V2 : Api::V3;
-    const std::vector<Link *> links = view.session().links();
-    const auto found =
-        std::ranges::find_if(links, [&](const Link *one) { return !link.isV2 || one->api() == api; });
+    Link *const found = link.isV2 ? view.session().linkOf(api) : view.session().firstLink();
     const auto retry = [&view, link] { showLinkedItem(view, link); };
     const auto once = Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection);
     Workspace *const keys = view.workspace(ToKey::page);
-    if (found == links.end() || !keys)
+    if (!found || !keys)
         QObject::connect(&view.session(), &Session::statusChanged, &view, retry, once);
     else if (link.key)
         Workspace::lead(keys, ToKey{.key = *link.key, .api = api});
-    else if ((*found)->keys().feed().state() == LiveFeed::State::Loading) // wait until the folder is listed
-        QObject::connect(&(*found)->keys().feed(), &LiveFeed::stateChanged, &view, retry, once);
+    else if (found->keys().feed().state() == LiveFeed::State::Loading) // wait until the folder is listed
+        QObject::connect(&found->keys().feed(), &LiveFeed::stateChanged, &view, retry, once);
     else if (!link.prefix.isEmpty())
         Workspace::lead(keys, ToFolder{.prefix = link.prefix, .api = api});
 }

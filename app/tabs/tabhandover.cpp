@@ -111,11 +111,8 @@ KeySpace *TabHandover::destinationOf(Link &link) const
                                std::ranges::any_of(before.endpoints.urls(), [&now](const QUrl &url) {
                                    return now.endpoints.urls().contains(url);
                                });
-    for (Link *const other : m_next.session().links()) {
-        if (isSameAddress && other->api() == link.api())
-            return &other->keys();
-    }
-    return nullptr;
+    Link *const other = m_next.session().linkOf(link.api());
+    return isSameAddress && other ? &other->keys() : nullptr;
 }
 
 bool TabHandover::canMoveWorkToNewTab() const

@@ -116,11 +116,8 @@ WatchWorkspace::WatchWorkspace(OpenTabs &openTabs, Session &session, ActionRegis
     });
     m_events->setDeletionCauses(session.firstLink()->keys().deletions());
     m_events->setClocks([&session](const WatchEvent &event) -> const RevisionClock * {
-        for (Link *const link : session.links()) {
-            if ((link->api() == Api::V2) == event.isOfV2)
-                return &link->keys().feed().clock();
-        }
-        return nullptr;
+        Link *const link = session.linkOf(event.isOfV2 ? Api::V2 : Api::V3);
+        return link ? &link->keys().feed().clock() : nullptr;
     });
     connect(m_events, &EventPanel::chosenChanged, this, &WatchWorkspace::follow);
     connect(m_events->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -278,9 +275,7 @@ void WatchWorkspace::showItem(const Destination &destination)
     const QList<KeyRange> ranges = !to->several.isEmpty() ? to->several
                                    : to->isFolder         ? QList{KeyRange::prefix(item)}
                                                           : QList{KeyRange::single(item)};
-    for (Link *const link : m_session.links()) {
-        if (link->api() != to->api)
-            continue;
+    if (Link *const link = m_session.linkOf(to->api)) {
         // A user may see a folder and only be allowed to read some of it.
         const KeyRanges loaded = link->keys().feed().ranges();
         for (const KeyRange &range : ranges) {

@@ -28,9 +28,8 @@ constexpr char encryptionTopic[] = "encryption";
 /// The Preferences that hold the encryption file: the v3 link's, else the first link's. Null before opening.
 Preferences *preferencesToDecrypt(const Session &session)
 {
-    const std::vector<Link *> links = session.links();
-    const auto ofV3 = std::ranges::find(links, Api::V3, &Link::api);
-    Link *const link = ofV3 != links.end() ? *ofV3 : session.firstLink();
+    Link *const ofV3 = session.linkOf(Api::V3);
+    Link *const link = ofV3 ? ofV3 : session.firstLink();
     return link != nullptr ? &link->keys().preferences() : nullptr;
 }
 

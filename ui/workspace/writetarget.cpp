@@ -27,11 +27,8 @@ WriteTarget::WriteTarget(Session &session, QObject *parent, std::optional<Api> a
 
 KeySpace &WriteTarget::keys() const
 {
-    for (Link *const link : m_session.links()) {
-        if (link->api() == m_api)
-            return link->keys();
-    }
-    return m_session.firstLink()->keys();
+    Link *const link = m_api ? m_session.linkOf(*m_api) : nullptr;
+    return (link ? link : m_session.firstLink())->keys();
 }
 
 QString WriteTarget::text() const
