@@ -45,7 +45,6 @@ etcdscope_room(
   locationrow.h
   menusection.cpp
   menusection.h
-  opentabs.cpp
   opentabs.h
   pageframe.cpp
   pageframe.h

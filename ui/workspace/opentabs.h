@@ -24,9 +24,9 @@ public:
     using QObject::QObject;
 
     /// All sessions in tab order, including those that are not connected yet. A closed session is destroyed
-    /// at most one event loop turn after changed(), so keep it in a QPointer.
+    /// at most one event loop turn after it has left this list, so keep it in a QPointer.
     [[nodiscard]] const QList<Session *> &sessions() const { return m_sessions; }
-    void setSessions(const QList<Session *> &sessions);
+    void setSessions(const QList<Session *> &sessions) { m_sessions = sessions; }
 
     void navigateTo(Session &session, const Destination &destination)
     {
@@ -43,8 +43,6 @@ public:
     void openAsTab(const QString &path) { emit openPathInTabRequested(path); }
 
 signals:
-    void changed();
-
     // Only the window and the application connect to these.
     void navigationRequested(etcdscope::Session &session, const etcdscope::Destination &destination);
     void reopenFilesRequested(QWidget &part, const etcdscope::RecoveryChoice &choice);
