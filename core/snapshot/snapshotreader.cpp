@@ -149,8 +149,7 @@ Result<VersionNumber> SnapshotReader::replay(EntryBatch &batch, const WatchQuery
     qint64 revision = 0;
     for (const VersionNumber first = next; next < log.size(); ++next) {
         const StoredVersion version = log.at(next);
-        const bool isEnough =
-            batch.memorySize() >= (query.once ? 1 : pieceBytes) || next - first >= mostVersionsInPiece;
+        const bool isEnough = batch.memorySize() >= pieceBytes || next - first >= mostVersionsInPiece;
         if (std::exchange(revision, version.modRevision) != version.modRevision && isEnough)
             break;
         if (!(version.isDelete() ? query.deletes : query.puts) || !query.range.contains(version.key))

@@ -195,19 +195,15 @@ private:
         if (piece.error)
             return emit finished(piece.error);
         const bool isLast = piece.next == m_contents->log.size();
-        const bool hasChanges = !piece.batch.isEmpty();
-        const bool ends = m_query.once && hasChanges;
         m_reached = isLast ? newest() : Position{m_contents->log.at(piece.next).modRevision - 1};
-        if (!isLast && !ends)
+        if (!isLast)
             readFrom(piece.next);
         const QPointer<QObject> alive(this);
-        if (hasChanges) {
+        if (!piece.batch.isEmpty()) {
             moveEntries(piece.batch, m_pending);
             emit received();
         }
-        if (alive && ends)
-            emit finished(std::nullopt);
-        else if (alive && isLast && m_query.progressNotify)
+        if (alive && isLast)
             emit progressed(newest());
     }
 

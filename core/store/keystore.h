@@ -136,8 +136,6 @@ struct WatchQuery
     qsizetype valueBytes = std::numeric_limits<qsizetype>::max();
     bool puts = true;
     bool deletes = true;
-    bool progressNotify = true;
-    bool once = false;         ///< end without error after the first change
     int openDeadline = 10'000; ///< milliseconds until the server must have confirmed the watch
 };
 

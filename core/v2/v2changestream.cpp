@@ -194,11 +194,7 @@ void V2ChangeStream::deliver()
             m_resume = {poll->event->node.modifiedIndex};
             m_isBehind = poll->openedAt >= m_resume.value;
             found = true;
-            if (m_query.once && m_pending.size() > before)
-                break;
         }
-        if (m_query.once && m_pending.size() > before)
-            break;
     }
     for (size_t i = 0; i < m_polls.size();) {
         Poll *const poll = m_polls[i].get();
@@ -209,13 +205,10 @@ void V2ChangeStream::deliver()
     }
     m_idle.start(renewEvery);
     const QPointer<V2ChangeStream> alive(this);
-    if (m_pending.size() > before) {
+    if (m_pending.size() > before)
         emit received();
-        if (alive && m_query.once)
-            end(std::nullopt);
-    } else {
+    else
         emit progressed(m_resume); // what came was of no concern here
-    }
     if (alive)
         askMore();
 }

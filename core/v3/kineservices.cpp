@@ -294,8 +294,6 @@ private:
 
     void keyEvent(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) override
     {
-        if (m_isSatisfied)
-            return;
         m_resume = {keyValue.modRevision};
         if (!m_query.range.contains(keyValue.key) || !(isDelete ? m_query.deletes : m_query.puts))
             return;
@@ -312,7 +310,6 @@ private:
         item.isDelete = isDelete;
         m_pending.appendCut(keyValue.key, isDelete ? QByteArrayView() : keyValue.value, item,
                             m_query.valueBytes);
-        m_isSatisfied = m_query.once;
     }
 
     void responseEnded(qint64 revision, qint64 events) override
@@ -328,13 +325,8 @@ private:
         updateBackPressure();
         if (!m_pending.isEmpty())
             emit received();
-        if (alive && m_isSatisfied) {
-            m_watch->disconnect(this);
-            m_watch->cancel();
-            emit finished(std::nullopt);
-        } else if (alive && progress >= m_resume) {
+        if (alive && progress >= m_resume)
             emit progressed(progress);
-        }
     }
 
     /// Pauses the watch while too much is pending. Polls, as the consumer does not signal that it has read.
@@ -358,7 +350,6 @@ private:
     QTimer m_recheck;
     bool m_isPaused = false;
     bool m_isHeldBack = false;
-    bool m_isSatisfied = false; // WatchQuery::once is set, and its one change has arrived
 };
 
 /// Never asks for a serializable read, which kine refuses. Checks the returned key, because for a name that

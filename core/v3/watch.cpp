@@ -20,13 +20,11 @@ public:
         : next(query.since.isValid() ? following(query.since.value) : 0)
         , m_sink(sink)
         , m_range(query.range)
-        , m_once(query.once)
     {
     }
 
     bool created = false;
     bool cancelled = false;
-    bool satisfied = false; ///< `once` has what it waited for
     qint64 createdRevision = 0;
     qint64 revision = 0;
     qint64 compactRevision = 0;
@@ -38,7 +36,7 @@ public:
 protected:
     void event(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) override
     {
-        if (cancelled || satisfied)
+        if (cancelled)
             return;
         // Servers before 3.4.38, 3.5.22 and 3.6.2 send older events to a watch from a future revision, those
         // before 3.4.24 and 3.5.8 repeat some, those before 3.5.33, 3.6.14 and 3.7.1 send a reader of one key
@@ -52,7 +50,7 @@ protected:
 
     void responseEnded(const Response &response) override
     {
-        if (cancelled || satisfied)
+        if (cancelled)
             return;
         if (response.clusterId != 0)
             clusterId = response.clusterId;
@@ -80,7 +78,6 @@ protected:
         const bool isNote = response.events == 0 && !response.created;
         if (events > 0 || isNote)
             m_sink.responseEnded(response.revision, events);
-        satisfied = m_once && events > 0;
     }
 
 private:
@@ -92,7 +89,6 @@ private:
 
     WatchSink &m_sink;
     KeyRange m_range;
-    bool m_once;
     qint64 m_last = 0;   ///< revision of the last event handed out
     qint64 m_events = 0; ///< handed out since the last whole response
 };
@@ -117,7 +113,7 @@ etcdserverpb::WatchRequest toMessage(const WatchQuery &query, qint64 startRevisi
     WatchCreateRequest &create = *message.mutable_create_request();
     v3messages::setRange(create, query.range);
     create.set_start_revision(startRevision);
-    create.set_progress_notify(query.progressNotify);
+    create.set_progress_notify(true);
     create.set_prev_kv(query.wantPrevious);
     create.set_fragment(fragment);
     if (!query.puts)
@@ -208,8 +204,6 @@ void Watch::afterBurst()
         return;
     if (m_decoder->cancelled)
         end(cancelError());
-    else if (m_decoder->satisfied)
-        end(std::nullopt);
 }
 
 void Watch::streamFinished(const std::optional<Error> &error)

@@ -76,9 +76,8 @@ signals:
     /// Some events were passed to the sink.
     void received();
 
-    /// Emitted once, as the last signal. There is no error only when `once` was set. Compacted means: list
-    /// the keys again. Unavailable also when the server simply ended the stream. A slot may destroy the
-    /// watch.
+    /// Emitted once, as the last signal, and always with an error. Compacted means: list the keys again.
+    /// Unavailable also when the server simply ended the stream. A slot may destroy the watch.
     void finished(const std::optional<etcdscope::Error> &error);
 
 private:

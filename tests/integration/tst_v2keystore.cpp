@@ -549,20 +549,6 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(textOf(key->pending()), QByteArray("/above/below/key gone \n"), 20'000);
     }
 
-    void aWatchOfOneChangeEnds()
-    {
-        const auto watch = store().watch({.range = KeyRange::single("/once/key"), .once = true});
-        QSignalSpy opened(watch.get(), &ChangeStream::opened);
-        QSignalSpy finished(watch.get(), &ChangeStream::finished);
-        QVERIFY(opened.wait(20'000));
-        m_link.put("/once/other", "1");
-        m_link.put("/once/key", "1");
-        m_link.put("/once/key", "2");
-        QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 20'000);
-        QVERIFY(!finished.first().first().value<std::optional<Error>>());
-        QCOMPARE(textOf(watch->pending()), QByteArray("/once/key 1\n"));
-    }
-
     void historyThatIsOverEndsTheWatch()
     {
         m_link.put("/ring/key", "0");

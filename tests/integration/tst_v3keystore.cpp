@@ -23,7 +23,6 @@ private slots:
     void compactedRevisionIsNamed();
     void watchDeliversFromPosition();
     void watchOfOneKeyIgnoresOthers();
-    void watchOnceEndsAfterTheFirstChange();
     void watchOfCompactedPositionSaysSo();
     void requestBeyondTheServersLimitIsTooLarge();
     void cancelledListingStopsAtOnce();
@@ -309,21 +308,6 @@ void TestV3KeyStore::watchOfOneKeyIgnoresOthers()
     QCOMPARE(stream->pending().key(0).toByteArray(), "one");
     QCOMPARE(stream->pending().value(0).toByteArray(), "12");
     QCOMPARE(stream->pending().at(0).cutBytes, 3U);
-}
-
-void TestV3KeyStore::watchOnceEndsAfterTheFirstChange()
-{
-    WatchQuery query;
-    query.range = KeyRange::single("once");
-    query.once = true;
-    auto stream = m_grpc.store().watch(query);
-    QSignalSpy opened(stream.get(), &ChangeStream::opened);
-    QSignalSpy finished(stream.get(), &ChangeStream::finished);
-    QVERIFY(opened.wait(10'000));
-    QVERIFY(m_grpc.put({{"once", "1"}}));
-    QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 10'000);
-    QVERIFY(!finished.at(0).at(0).value<std::optional<Error>>());
-    QCOMPARE(stream->pending().size(), 1);
 }
 
 void TestV3KeyStore::watchOfCompactedPositionSaysSo()

@@ -272,24 +272,18 @@ private slots:
         QTRY_VERIFY(sink.responses >= 1);
     }
 
-    void filtersAndOnce()
+    void filterLeavesOutPuts()
     {
         WatchQuery query;
         query.range = KeyRange::single(m_prefix);
         query.puts = false;
-        query.once = true;
         Events sink;
         v3::Watch watch(*m_channel, query, sink);
         QSignalSpy created(&watch, &v3::Watch::created);
-        std::optional<std::optional<Error>> end;
-        connect(&watch, &v3::Watch::finished, this,
-                [&end](const std::optional<Error> &error) { end = error; });
         QTRY_COMPARE(created.size(), 1);
         QVERIFY(putKey({.key = m_prefix, .value = "1"}));
         QVERIFY(deleteKeys({.range = KeyRange::single(m_prefix)}));
-        QTRY_VERIFY(end.has_value());
-        QVERIFY(!end->has_value());
-        QCOMPARE(sink.events.size(), 1);
+        QTRY_COMPARE(sink.events.size(), 1);
         QVERIFY(sink.events.first().isDelete);
     }
 

@@ -103,7 +103,6 @@ private slots:
     {
         WatchQuery query = prefixFrom(5);
         query.wantPrevious = true;
-        query.progressNotify = false;
         query.puts = false;
         query.deletes = false;
         Watched watched(*m_channel, query);
@@ -113,7 +112,7 @@ private slots:
         QCOMPARE(create.range_end(), std::string("/a0"));
         QCOMPARE(create.start_revision(), 4); // see startsOneRevisionEarlier()
         QVERIFY(create.prev_kv());
-        QVERIFY(!create.progress_notify());
+        QVERIFY(create.progress_notify());
         QVERIFY(!create.fragment());
         QCOMPARE(create.filters_size(), 2);
         QCOMPARE(call.options().deadline, 0);
@@ -262,23 +261,6 @@ private slots:
         QCOMPARE(name(watched.error.value_or(Error()).kind), name(kind));
         QVERIFY(watched.createdAt.isEmpty());
         QVERIFY(m_channel->lastCall()->isCancelled());
-    }
-
-    void onceEndsWithTheFirstEvents()
-    {
-        WatchQuery query = prefixFrom(0);
-        query.once = true;
-        Watched watched(*m_channel, query);
-        FakeCall &call = *m_channel->lastCall();
-        call.push(created(60));
-        call.push(changes(61, {}));
-        call.push(changes(62, {{"/a/x", 62}}));
-        call.push(changes(63, {{"/a/x", 63}}));
-        QTRY_COMPARE(watched.finished, 1);
-        QVERIFY(!watched.error);
-        QCOMPARE(watched.sink.seen, (QStringList{QStringLiteral("end 61 0"), QStringLiteral("put /a/x@62"),
-                                                 QStringLiteral("end 62 1")}));
-        QVERIFY(call.isCancelled());
     }
 
     void silenceBeforeCreatedIsATimeout()
