@@ -18,11 +18,7 @@ namespace {
 /// Asks the server for the newest modRevision in `range`. That needs a sort, so prefer a complete index.
 Call<qint64> requestLastWrite(KeySpace &keys, const KeyRange &range)
 {
-    const ListQuery query{.range = range,
-                          .limit = 1,
-                          .sort = ListQuery::Sort::ModRevision,
-                          .descending = true,
-                          .keysOnly = true};
+    const ListQuery query{.range = range, .limit = 1, .newestFirst = true, .keysOnly = true};
     return listPage(keys.store(), query, &keys.feed())
         .transform([](const Result<ListedPage> &page) -> Result<qint64> {
             if (!page)

@@ -18,29 +18,6 @@ Error refusal(ErrorKind kind, const QString &detail)
     return {.kind = kind, .fate = RequestFate::Answered, .detail = detail};
 }
 
-bool hasBounds(const ListQuery &query)
-{
-    return query.minModRevision || query.maxModRevision || query.minCreateRevision || query.maxCreateRevision;
-}
-
-bool isWithinBounds(const StoredVersion &version, const ListQuery &query)
-{
-    const auto isWithin = [](qint64 revision, qint64 least, qint64 most) {
-        return revision >= least && (most == 0 || revision <= most);
-    };
-    return isWithin(version.modRevision, query.minModRevision, query.maxModRevision) &&
-           isWithin(version.createRevision, query.minCreateRevision, query.maxCreateRevision);
-}
-
-/// Null for the order of the keys.
-qint64 StoredVersion::*sortedField(ListQuery::Sort sort)
-{
-    return sort == ListQuery::Sort::Version          ? &StoredVersion::version
-           : sort == ListQuery::Sort::CreateRevision ? &StoredVersion::createRevision
-           : sort == ListQuery::Sort::ModRevision    ? &StoredVersion::modRevision
-                                                     : nullptr;
-}
-
 template<class T> bool isRelated(const T &found, Condition::Relation relation, const T &wanted)
 {
     return relation == Condition::Relation::Equal      ? found == wanted
@@ -83,8 +60,6 @@ Result<SnapshotReader::Selection> SnapshotReader::select(const ListQuery &query)
     if (at < m_contents.facts.compacted || at > m_contents.facts.position)
         return refusal(ErrorKind::Compacted,
                        QStringLiteral("the snapshot does not have revision %1").arg(at.value));
-    if (query.sort == ListQuery::Sort::Value)
-        return refusal(ErrorKind::Unsupported, QStringLiteral("a snapshot is not sorted by value"));
 
     const VersionNumber count = log.countUpTo(at.value);
     const auto isCurrent = [count](const KeyOrder::Life &life) { return life.isCurrentAt(count); };
@@ -94,20 +69,19 @@ Result<SnapshotReader::Selection> SnapshotReader::select(const ListQuery &query)
     if (query.countOnly)
         return selection;
 
-    const auto field = sortedField(query.sort);
-    const bool isBounded = hasBounds(query);
     const size_t limit = query.limit > 0 ? size_t(query.limit) : lives.size();
     std::vector<VersionNumber> &numbers = selection.numbers;
     for (const KeyOrder::Life &life : lives) {
-        if (isCurrent(life) && (!isBounded || isWithinBounds(log.at(life.number), query)))
+        if (isCurrent(life))
             numbers.push_back(life.number);
-        if (numbers.size() > limit && !field && !query.descending)
+        if (numbers.size() > limit && !query.newestFirst)
             break;
     }
-    if (field)
-        std::ranges::stable_sort(numbers, {}, [&](VersionNumber number) { return log.at(number).*field; });
-    if (query.descending)
+    if (query.newestFirst) {
+        std::ranges::stable_sort(numbers, {},
+                                 [&](VersionNumber number) { return log.at(number).modRevision; });
         std::ranges::reverse(numbers);
+    }
     selection.more = numbers.size() > limit;
     numbers.resize(std::min(numbers.size(), limit));
     return selection;

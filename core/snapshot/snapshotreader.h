@@ -22,8 +22,7 @@ public:
     /// `contents` are borrowed.
     explicit SnapshotReader(const SnapshotContents &contents);
 
-    /// Compacted for a position that the file does not have. Unsupported for ListQuery::Sort::Value, which
-    /// would need all values in memory.
+    /// Compacted for a position that the file does not have.
     [[nodiscard]] Result<Selection> select(const ListQuery &query) const;
     /// Appends the first of these versions to `batch`: at least one, and as many as are worth a turn of the
     /// event loop.

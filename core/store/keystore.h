@@ -66,13 +66,10 @@ struct ReadResult
 
 struct ListQuery
 {
-    enum class Sort { None, Key, Version, CreateRevision, ModRevision, Value };
-
     KeyRange range = KeyRange::all();
-    qint64 limit = 0;       ///< number of entries; 0 = no limit
-    Position at = {};       ///< invalid = newest
-    Sort sort = Sort::None; ///< None = ascending by key, the only order that is cheap
-    bool descending = false;
+    qint64 limit = 0;         ///< number of entries; 0 = no limit
+    Position at = {};         ///< invalid = newest
+    bool newestFirst = false; ///< by modRevision; false = ascending by key, the only order that is cheap
     bool serializable = false;
     bool keysOnly = false; ///< see StoreFeatures::leasesWithoutValues
     bool countOnly = false;
@@ -80,11 +77,9 @@ struct ListQuery
     /// subdirectories. Then total() counts only these too. Requires features().explicitDirectories.
     bool oneLevel = false;
     /// The server builds and sends its answer in small parts, and counts nothing beforehand. So any range can
-    /// be listed without a limit. Requires features().streams and `at`, and no sorting or bounds. position()
+    /// be listed without a limit. Requires features().streams and `at`, and not `newestFirst`. position()
     /// is only known at the end. After ErrorKind::Unsupported, the store no longer has that feature.
     bool isStreamed = false;
-    qint64 minModRevision = 0, maxModRevision = 0; ///< 0 = no bound
-    qint64 minCreateRevision = 0, maxCreateRevision = 0;
     int deadline = 60'000; ///< milliseconds without progress
     /// Only the member at this address is asked; empty = the endpoint in use, with failover. The login goes
     /// there as for Maintenance::probe(). Only for the v3 API, and not with `isStreamed`.

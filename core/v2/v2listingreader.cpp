@@ -116,40 +116,6 @@ private:
     qsizetype m_skipped = 0; // the open levels of a value that is of no interest
 };
 
-bool isWithin(qint64 number, qint64 least, qint64 most)
-{
-    return number >= least && (most == 0 || number <= most);
-}
-
-bool isWanted(const ScannedNode &node, const ListQuery &query)
-{
-    return !node.key.isEmpty() && query.range.contains(node.key) &&
-           isWithin(node.modifiedIndex, query.minModRevision, query.maxModRevision) &&
-           isWithin(node.createdIndex, query.minCreateRevision, query.maxCreateRevision);
-}
-
-int compareBytes(QByteArrayView a, QByteArrayView b)
-{
-    return a.compare(b);
-}
-
-int compareNumbers(qint64 a, qint64 b)
-{
-    return a < b ? -1 : int(a > b);
-}
-
-int compare(const ScannedNode &a, const ScannedNode &b, ListQuery::Sort sort)
-{
-    int order = 0;
-    if (sort == ListQuery::Sort::CreateRevision)
-        order = compareNumbers(a.createdIndex, b.createdIndex);
-    else if (sort == ListQuery::Sort::ModRevision)
-        order = compareNumbers(a.modifiedIndex, b.modifiedIndex);
-    else if (sort == ListQuery::Sort::Value)
-        order = compareBytes(a.value, b.value);
-    return order != 0 ? order : compareBytes(a.key, b.key);
-}
-
 EntryBatch::Item itemOf(const ScannedNode &node, qint64 now)
 {
     EntryBatch::Item item;
@@ -176,7 +142,7 @@ V2Listed readV2Listing(QByteArray body, const ListQuery &query, qint64 now)
     std::vector<const ScannedNode *> wanted;
     wanted.reserve(collector.nodes.size());
     for (const ScannedNode &node : collector.nodes) {
-        if (!isWanted(node, query))
+        if (node.key.isEmpty() || !query.range.contains(node.key))
             continue;
         wanted.push_back(&node);
         listed.total += query.oneLevel || !node.isDirectory;
@@ -184,8 +150,9 @@ V2Listed readV2Listing(QByteArray body, const ListQuery &query, qint64 now)
     if (query.countOnly)
         return listed;
     std::ranges::sort(wanted, [&](const ScannedNode *a, const ScannedNode *b) {
-        const int order = compare(*a, *b, query.sort);
-        return query.descending ? order > 0 : order < 0;
+        if (query.newestFirst && a->modifiedIndex != b->modifiedIndex)
+            return a->modifiedIndex > b->modifiedIndex;
+        return a->key.compare(b->key) < 0;
     });
     if (query.limit > 0 && size_t(query.limit) < wanted.size()) {
         wanted.resize(size_t(query.limit));

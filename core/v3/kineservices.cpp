@@ -113,9 +113,7 @@ public:
                                      : std::numeric_limits<int>::max())
     {
         seek(m_range.begin);
-        const bool isFiltered = query.minModRevision != 0 || query.maxModRevision != 0 ||
-                                query.minCreateRevision != 0 || query.maxCreateRevision != 0;
-        const bool isPlain = query.sort == ListQuery::Sort::None && !isFiltered;
+        const bool isPlain = !query.newestFirst;
         if (isPlain && (query.at.isValid() || m_request.extent == KeyRange::Extent::Single)) {
             requestPage();
             return;

@@ -105,12 +105,12 @@ Call<V3LockClaim::Sighting> V3LockClaim::read() const
 {
     etcdserverpb::TxnRequest txn;
     v3messages::fill(*txn.add_success()->mutable_request_range(), {.range = KeyRange::single(m_key)});
-    if (m_recipe == LockRecipe::Etcd && m_created != 0)
-        v3messages::fill(*txn.add_success()->mutable_request_range(),
-                         {.range = KeyRange::prefix(m_name + '/'),
-                          .limit = mostCounted,
-                          .keysOnly = true,
-                          .maxCreateRevision = m_created - 1});
+    if (m_recipe == LockRecipe::Etcd && m_created != 0) {
+        etcdserverpb::RangeRequest &earlier = *txn.add_success()->mutable_request_range();
+        v3messages::fill(earlier,
+                         {.range = KeyRange::prefix(m_name + '/'), .limit = mostCounted, .keysOnly = true});
+        earlier.set_max_create_revision(m_created - 1);
+    }
     CallOptions options;
     options.isAutomatic = true;
     return v3::Kv(m_leases.channel())

@@ -28,25 +28,6 @@ void fillOperation(etcdserverpb::RequestOp &operation, const Step &step)
     }
 }
 
-etcdserverpb::RangeRequest::SortTarget sortTarget(ListQuery::Sort sort)
-{
-    using etcdserverpb::RangeRequest;
-    switch (sort) {
-    case ListQuery::Sort::None:
-    case ListQuery::Sort::Key:
-        break;
-    case ListQuery::Sort::Version:
-        return RangeRequest::VERSION;
-    case ListQuery::Sort::CreateRevision:
-        return RangeRequest::CREATE;
-    case ListQuery::Sort::ModRevision:
-        return RangeRequest::MOD;
-    case ListQuery::Sort::Value:
-        return RangeRequest::VALUE;
-    }
-    return RangeRequest::KEY;
-}
-
 /// Returns false if the response does not answer each step of the branch that ran.
 bool readResponses(const etcdserverpb::TxnResponse &response, const Transaction &transaction,
                    std::vector<StepResult> &results)
@@ -104,16 +85,13 @@ void fill(etcdserverpb::RangeRequest &request, const ListQuery &query)
     setRange(request, query.range);
     request.set_limit(query.limit);
     request.set_revision(query.at.value);
-    if (query.sort != ListQuery::Sort::None)
-        request.set_sort_order(query.descending ? RangeRequest::DESCEND : RangeRequest::ASCEND);
-    request.set_sort_target(sortTarget(query.sort));
+    if (query.newestFirst) {
+        request.set_sort_order(RangeRequest::DESCEND);
+        request.set_sort_target(RangeRequest::MOD);
+    }
     request.set_serializable(query.serializable);
     request.set_keys_only(query.keysOnly);
     request.set_count_only(query.countOnly);
-    request.set_min_mod_revision(query.minModRevision);
-    request.set_max_mod_revision(query.maxModRevision);
-    request.set_min_create_revision(query.minCreateRevision);
-    request.set_max_create_revision(query.maxCreateRevision);
 }
 
 void fill(etcdserverpb::PutRequest &request, const PutStep &step)

@@ -195,23 +195,18 @@ private slots:
 
     void requestsAreAnsweredAsByTheServer()
     {
-        using enum ListQuery::Sort;
         writeHistory();
         QVERIFY(saveAndOpen());
         const qint64 newest = revision();
         const KeyRange many = KeyRange::prefix("/many/");
-        const std::vector<ListQuery> queries{
-            {.range = many, .limit = 10},
-            {.range = many, .limit = 7, .at = {30}, .keysOnly = true},
-            {.range = many, .countOnly = true},
-            {.range = KeyRange::single("/a"), .limit = 1},
-            {.range = KeyRange::single("/none")},
-            {.range = KeyRange::span("/a", "/large")},
-            {.range = KeyRange::from("/n"), .keysOnly = true},
-            {.range = many, .limit = 5, .sort = Key, .descending = true},
-            {.limit = 3, .sort = ModRevision, .descending = true},
-            {.range = many, .limit = 150, .minModRevision = 10, .maxModRevision = 12},
-            {.minCreateRevision = newest - 5}};
+        const std::vector<ListQuery> queries{{.range = many, .limit = 10},
+                                             {.range = many, .limit = 7, .at = {30}, .keysOnly = true},
+                                             {.range = many, .countOnly = true},
+                                             {.range = KeyRange::single("/a"), .limit = 1},
+                                             {.range = KeyRange::single("/none")},
+                                             {.range = KeyRange::span("/a", "/large")},
+                                             {.range = KeyRange::from("/n"), .keysOnly = true},
+                                             {.limit = 3, .newestFirst = true}};
         for (size_t i = 0; i < queries.size(); ++i) {
             Listed listed = listOf(keys(), queries[i]);
             if (queries[i].keysOnly && !m_live->store().features().leasesWithoutValues)

@@ -139,14 +139,8 @@ void TestV3KeyStore::rangeOptions()
         QCOMPARE(list(*fixture, {.limit = 2}), "3+: a=9 b=2");
         QCOMPARE(list(*fixture, {.keysOnly = true}), "3: a= b= c=");
         QCOMPARE(list(*fixture, {.countOnly = true}), "3:");
-        QCOMPARE(list(*fixture, {.sort = ListQuery::Sort::Key, .descending = true}), "3: c=3 b=2 a=9");
-        QCOMPARE(list(*fixture, {.sort = ListQuery::Sort::Value}), "3: b=2 c=3 a=9");
-        QCOMPARE(list(*fixture, {.sort = ListQuery::Sort::ModRevision, .descending = true}).left(6),
-                 "3: a=9");
+        QCOMPARE(list(*fixture, {.newestFirst = true}).left(6), "3: a=9");
         QCOMPARE(list(*fixture, {.serializable = true}), "3: a=9 b=2 c=3");
-        const auto a = fixture->wait(fixture->store().get("ro/a"));
-        QCOMPARE(list(*fixture, {.minModRevision = a->value().entry->modRevision}), "3: a=9");
-        QCOMPARE(list(*fixture, {.maxModRevision = a->value().entry->modRevision - 1}), "3: b=2 c=3");
     }
 }
 

@@ -22,15 +22,10 @@ private slots:
         query.range = KeyRange::span(QByteArray("\0\xff", 2), "z");
         query.limit = 1;
         query.at = {2};
-        query.descending = true;
-        query.sort = ListQuery::Sort::ModRevision;
+        query.newestFirst = true;
         query.serializable = true;
         query.keysOnly = true;
         query.countOnly = true;
-        query.minModRevision = 3;
-        query.maxModRevision = 4;
-        query.minCreateRevision = 5;
-        query.maxCreateRevision = 6;
         RangeRequest message;
         v3messages::fill(message, query);
         QCOMPARE(message.key(), std::string("\0\xff", 2));
@@ -40,10 +35,6 @@ private slots:
         QCOMPARE(message.sort_order(), RangeRequest::DESCEND);
         QCOMPARE(message.sort_target(), RangeRequest::MOD);
         QVERIFY(message.serializable() && message.keys_only() && message.count_only());
-        QCOMPARE(message.min_mod_revision(), 3);
-        QCOMPARE(message.max_mod_revision(), 4);
-        QCOMPARE(message.min_create_revision(), 5);
-        QCOMPARE(message.max_create_revision(), 6);
     }
 
     void putSaysAllItsOptions()
