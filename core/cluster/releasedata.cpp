@@ -30,21 +30,21 @@ std::vector<ReleaseLine> knownReleaseLines()
          .caveat = NoRollingWithAuthentication,
          .guide = u"https://etcd.io/docs/v3.7/upgrades/upgrade_3_5/"_s},
         // Supported for one year after 3.7.0, which came on 2026-07-08.
-        {.newest = {3, 5, 33},
+        {.newest = {3, 5, 37},
          .isSupported = true,
          .supportEnd = QDate(2027, 7, 8),
          .supportSource = u"https://etcd.io/blog/2026/etcd-370-beta/"_s,
          .neededForNext = {3, 5, 32},
          .caveat = DropsV2,
          .guide = u"https://etcd.io/docs/v3.7/upgrades/upgrade_3_6/"_s},
-        {.newest = {3, 6, 14},
+        {.newest = {3, 6, 18},
          .isSupported = true,
-         .supportSource = u"https://etcd.io/blog/2026/july-23-patch-release/"_s,
+         .supportSource = u"https://etcd.io/blog/2026/dec-15-patch-release/"_s,
          .neededForNext = {3, 6, 11},
          .guide = u"https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/"_s},
-        {.newest = {3, 7, 1},
+        {.newest = {3, 7, 5},
          .isSupported = true,
-         .supportSource = u"https://etcd.io/blog/2026/july-23-patch-release/"_s},
+         .supportSource = u"https://etcd.io/blog/2026/dec-15-patch-release/"_s},
     };
 }
 
@@ -119,7 +119,7 @@ std::vector<ReleaseFault> knownReleaseFaults()
 
 const Releases &Releases::builtInCatalog()
 {
-    static const Releases releases{.date = QDate(2026, 8, 20),
+    static const Releases releases{.date = QDate(2026, 12, 16),
                                    .lines = knownReleaseLines(),
                                    .faults = knownReleaseFaults(),
                                    .listSource = u"https://github.com/etcd-io/etcd/tree/main/CHANGELOG"_s,
