@@ -3,8 +3,6 @@ etcdscope_room(
   SOURCES
   answers.cpp
   answers.h
-  authapi.cpp
-  authapi.h
   client.cpp
   client.h
   delivery.cpp

@@ -20,11 +20,6 @@ Result<QJsonObject> objectOf(const Result<Response> &response)
                  .detail = QStringLiteral("not an answer of etcd's v2 API")};
 }
 
-Result<void> doneOf(const Result<Response> &response)
-{
-    return response ? Result<void>() : Result<void>(response.error());
-}
-
 QStringList textsOf(const QJsonValue &value)
 {
     QStringList texts;

@@ -11,9 +11,6 @@ namespace etcdscope::v2 {
 /// Returns the JSON object in the answer's body. An error of kind Protocol when there is none.
 [[nodiscard]] Result<QJsonObject> objectOf(const Result<Response> &response);
 
-/// Returns only success or the error, and drops the body.
-[[nodiscard]] Result<void> doneOf(const Result<Response> &response);
-
 /// Converts a JSON list of texts. etcd writes `null` for an empty list.
 [[nodiscard]] QStringList textsOf(const QJsonValue &value);
 

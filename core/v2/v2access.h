@@ -2,32 +2,40 @@
 #pragma once
 
 #include "core/store/access.h"
-#include "core/v2/authapi.h"
+#include "core/v2/client.h"
 
+#include <QJsonObject>
 #include <QObject>
 
 #include <memory>
 
 namespace etcdscope {
 
-/// Users and roles of etcd's v2 API. They are apart from those of the v3 API.
+/// Users and roles of etcd's v2 API, since etcd 2.1. They are apart from those of the v3 API. While
+/// authentication is on, nearly everything needs the user root. Passwords are never logged and never part of
+/// an error. https://etcd.io/docs/v2.3/auth_api/
 class V2Access final : public Access
 {
 public:
     explicit V2Access(std::shared_ptr<v2::Client> client)
-        : m_auth(std::move(client))
+        : m_client(std::move(client))
     {
     }
 
     [[nodiscard]] Call<AccessRights> rightsOf(const QByteArray &) override { return {}; }
     [[nodiscard]] Call<Accounts> read(const QByteArray &user) override;
-    [[nodiscard]] Call<bool> isRequired() override { return m_auth.isEnabled(); }
+    [[nodiscard]] Call<bool> isRequired() override;
     [[nodiscard]] Call<void> change(const AccountChange &change) override;
 
-private:
-    [[nodiscard]] Call<void> setPermission(const v2::Role &role, const Permission &wanted);
+    /// Adds the users or roles that an answer lists. Servers before 2.3 list only their names.
+    static void takeListed(Accounts &accounts, const QJsonObject &answer);
 
-    v2::AuthApi m_auth;
+private:
+    [[nodiscard]] Call<void> addUser(const QString &name, const QString &password);
+    [[nodiscard]] Call<void> setPermission(const QString &name, const QJsonObject &role,
+                                           const Permission &wanted);
+
+    const std::shared_ptr<v2::Client> m_client;
     QObject m_context; // for running calls
 };
 

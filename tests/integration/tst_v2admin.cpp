@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What the v2 API says and does beside keys, on a real etcd alone: members, statistics, users, roles.
-#include "core/v2/authapi.h"
 #include "core/v2/serverapi.h"
+#include "core/v2/v2access.h"
 #include "core/v2/v2maintenance.h"
 #include "core/v2/v2members.h"
 #include "tests/support/etcdserver.h"
@@ -37,9 +37,15 @@ private slots:
     void apiSwitchedOff();
 
 private:
+    [[nodiscard]] Result<void> apply(const AccountChange &change)
+    {
+        return V2ClientFixture::wait(m_access->change(change));
+    }
+    [[nodiscard]] Result<Accounts> accounts() { return V2ClientFixture::wait(m_access->read({})); }
+
     EtcdServer m_server{v2Options()};
     std::unique_ptr<V2ClientFixture> m_fixture;
-    std::unique_ptr<v2::AuthApi> m_auth;
+    std::unique_ptr<V2Access> m_access;
 };
 
 void TestV2Admin::initTestCase()
@@ -51,7 +57,7 @@ void TestV2Admin::initTestCase()
 void TestV2Admin::init()
 {
     m_fixture = std::make_unique<V2ClientFixture>(m_server.url());
-    m_auth = std::make_unique<v2::AuthApi>(m_fixture->client);
+    m_access = std::make_unique<V2Access>(m_fixture->client);
 }
 
 void TestV2Admin::serverVersion()
@@ -134,71 +140,77 @@ void TestV2Admin::statistics()
 
 void TestV2Admin::usersBeforeThereIsOne()
 {
-    QCOMPARE(*V2ClientFixture::wait(m_auth->isEnabled()), false);
-    const auto none = V2ClientFixture::wait(m_auth->users()); // null on the wire
+    using enum AccountChange::Kind;
+    QCOMPARE(*V2ClientFixture::wait(m_access->isRequired()), false);
+    const auto none = accounts(); // the users are null on the wire
     V2_VERIFY_OK(none);
-    QVERIFY(none->empty());
-    const auto noRoot = V2ClientFixture::wait(m_auth->setEnabled(true));
+    QVERIFY(none->users.empty());
+    QVERIFY(none->roles.contains(rootName));
+    const auto noRoot = apply({.kind = Enable});
     QCOMPARE(noRoot.error().kind, ErrorKind::Conflict);
     QVERIFY(noRoot.error().serverMessage.contains(QLatin1String("root")));
-    QCOMPARE(V2ClientFixture::wait(m_auth->setEnabled(false)).error().kind, ErrorKind::Conflict);
-    const auto roles = V2ClientFixture::wait(m_auth->roles());
-    V2_VERIFY_OK(roles);
-    QVERIFY(std::ranges::find(*roles, QStringLiteral("root"), &v2::Role::name) != roles->end());
-    QCOMPARE(V2ClientFixture::wait(m_auth->role(QStringLiteral("none"))).error().kind, ErrorKind::NotFound);
+    QCOMPARE(apply({.kind = Disable}).error().kind, ErrorKind::Conflict);
+    QCOMPARE(apply({.kind = SetPermission, .role = "none", .permission = {KeyRange::all()}}).error().kind,
+             ErrorKind::NotFound);
 }
 
 void TestV2Admin::usersAndRoles()
 {
-    const QString name = QStringLiteral("j\u00fcrgen a;b");
-    const QString role = QStringLiteral("app role");
-    V2_VERIFY_OK(V2ClientFixture::wait(m_auth->createRole(
-        role, {.read = {QStringLiteral("/app/*")}, .write = {QStringLiteral("/app/own")}})));
-    QCOMPARE(V2ClientFixture::wait(m_auth->createRole(role)).error().kind, ErrorKind::AlreadyExists);
-    V2_VERIFY_OK(
-        V2ClientFixture::wait(m_auth->grant(role, {.read = {}, .write = {QStringLiteral("/app/more")}})));
-    V2_VERIFY_OK(
-        V2ClientFixture::wait(m_auth->revoke(role, {.read = {}, .write = {QStringLiteral("/app/own")}})));
-    const auto read = V2ClientFixture::wait(m_auth->role(role));
+    using enum AccountChange::Kind;
+    const QByteArray name = QStringLiteral("j\u00fcrgen a;b").toUtf8();
+    const QByteArray role = "app role";
+    V2_VERIFY_OK(apply({.kind = AddRole, .role = role}));
+    QCOMPARE(apply({.kind = AddRole, .role = role}).error().kind, ErrorKind::AlreadyExists);
+    const Permission app{.range = KeyRange::prefix("/app/"), .reads = true};
+    const Permission own{.range = KeyRange::single("/app/own"), .writes = true};
+    const Permission more{.range = KeyRange::single("/app/more"), .writes = true};
+    for (const Permission &permission : {app, own, more, Permission{.range = own.range}})
+        V2_VERIFY_OK(apply({.kind = SetPermission, .role = role, .permission = permission}));
+    const auto read = accounts();
     V2_VERIFY_OK(read);
-    QCOMPARE(read->permissions,
-             (v2::Permissions{.read = {QStringLiteral("/app/*")}, .write = {QStringLiteral("/app/more")}}));
+    QVERIFY(read->permissionsOf(role) == PermissionList({app, more}));
 
-    V2_VERIFY_OK(V2ClientFixture::wait(m_auth->createUser(name, QStringLiteral("pw"), {role})));
-    QCOMPARE(V2ClientFixture::wait(m_auth->createUser(name, QStringLiteral("stolen"))).error().kind,
+    V2_VERIFY_OK(apply({.kind = AddUser, .user = name, .password = QStringLiteral("pw")}));
+    QCOMPARE(apply({.kind = AddUser, .user = name, .password = QStringLiteral("stolen")}).error().kind,
              ErrorKind::AlreadyExists);
-    QCOMPARE(V2ClientFixture::wait(m_auth->grantRoles(name, {role})).error().kind, ErrorKind::Conflict);
-    V2_VERIFY_OK(V2ClientFixture::wait(m_auth->revokeRoles(name, {role})));
-    QCOMPARE(V2ClientFixture::wait(m_auth->revokeRoles(name, {role})).error().kind, ErrorKind::Conflict);
-    V2_VERIFY_OK(V2ClientFixture::wait(m_auth->grantRoles(name, {role})));
-    const auto users = V2ClientFixture::wait(m_auth->users());
-    QCOMPARE(users->size(), size_t(1));
-    QCOMPARE(users->front().name, name);
-    QCOMPARE(users->front().roles, QStringList(role));
-    V2_VERIFY_OK(V2ClientFixture::wait(m_auth->removeUser(name)));
-    QCOMPARE(V2ClientFixture::wait(m_auth->removeUser(name)).error().kind, ErrorKind::NotFound);
-    V2_VERIFY_OK(V2ClientFixture::wait(m_auth->removeRole(role)));
+    const AccountChange grant{.kind = GrantRole, .user = name, .role = role};
+    const AccountChange revoke{.kind = RevokeRole, .user = name, .role = role};
+    V2_VERIFY_OK(apply(grant));
+    QCOMPARE(apply(grant).error().kind, ErrorKind::Conflict);
+    V2_VERIFY_OK(apply(revoke));
+    QCOMPARE(apply(revoke).error().kind, ErrorKind::Conflict);
+    V2_VERIFY_OK(apply(grant));
+    const auto granted = accounts();
+    QCOMPARE(granted->users.size(), size_t(1));
+    QCOMPARE(granted->rolesOf(name), QByteArrayList{role});
+    V2_VERIFY_OK(apply({.kind = DeleteUser, .user = name}));
+    QCOMPARE(apply({.kind = DeleteUser, .user = name}).error().kind, ErrorKind::NotFound);
+    V2_VERIFY_OK(apply({.kind = DeleteRole, .role = role}));
 }
 
 void TestV2Admin::authenticationOn()
 {
+    using enum AccountChange::Kind;
     const QString root = QStringLiteral("root");
     const QString reader = QStringLiteral("reader");
     V2_VERIFY_OK(V2ClientFixture::wait(m_fixture->keys->set("/app/a", {.value = "v"})));
     V2_VERIFY_OK(V2ClientFixture::wait(m_fixture->keys->set("/other", {.value = "v"})));
-    V2_VERIFY_OK(V2ClientFixture::wait(m_auth->createUser(root, rootPassword)));
-    V2_VERIFY_OK(
-        V2ClientFixture::wait(m_auth->createRole(reader, {.read = {QStringLiteral("/app/*")}, .write = {}})));
-    V2_VERIFY_OK(V2ClientFixture::wait(m_auth->createUser(reader, QStringLiteral("pw"), {reader})));
-    V2_VERIFY_OK(V2ClientFixture::wait(m_auth->setEnabled(true)));
-    QCOMPARE(*V2ClientFixture::wait(m_auth->isEnabled()), true);
-    const auto everything = v2::Permissions{.read = {QStringLiteral("/*")}, .write = {QStringLiteral("/*")}};
+    V2_VERIFY_OK(apply({.kind = AddUser, .user = rootName, .password = rootPassword}));
+    V2_VERIFY_OK(apply({.kind = AddRole, .role = "reader"}));
+    V2_VERIFY_OK(apply({.kind = SetPermission,
+                        .role = "reader",
+                        .permission = {.range = KeyRange::prefix("/app/"), .reads = true}}));
+    V2_VERIFY_OK(apply({.kind = AddUser, .user = "reader", .password = QStringLiteral("pw")}));
+    V2_VERIFY_OK(apply({.kind = GrantRole, .user = "reader", .role = "reader"}));
+    V2_VERIFY_OK(apply({.kind = Enable}));
+    QCOMPARE(*V2ClientFixture::wait(m_access->isRequired()), true);
 
     // Nobody: as the guest, whose rights are taken away; but members and statistics are for all.
-    QCOMPARE(V2ClientFixture::wait(m_auth->users()).error().kind, ErrorKind::Unauthenticated);
-    QCOMPARE(V2ClientFixture::wait(m_auth->setEnabled(false)).error().kind, ErrorKind::Unauthenticated);
+    QVERIFY(!accounts()->isComplete);
+    QCOMPARE(apply({.kind = AddUser, .user = "other"}).error().kind, ErrorKind::Unauthenticated);
+    QCOMPARE(apply({.kind = Disable}).error().kind, ErrorKind::Unauthenticated);
     m_fixture->client->setCredentials(root, rootPassword);
-    V2_VERIFY_OK(V2ClientFixture::wait(m_auth->revoke(QStringLiteral("guest"), everything)));
+    V2_VERIFY_OK(apply({.kind = SetPermission, .role = guestRole, .permission = {KeyRange::all()}}));
     m_fixture->client->setCredentials({}, {});
     const auto guest = V2ClientFixture::wait(m_fixture->keys->get("/app/a"));
     QCOMPARE(guest.error().kind, ErrorKind::Unauthenticated);
@@ -227,13 +239,13 @@ void TestV2Admin::authenticationOn()
 
     m_fixture->client->setCredentials(root, rootPassword);
     QCOMPARE(*V2ClientFixture::wait(m_fixture->keys->get("/app/a"))->node.value, QByteArray("v"));
-    V2_VERIFY_OK(V2ClientFixture::wait(m_auth->setPassword(reader, QStringLiteral("new;pw"))));
-    QCOMPARE(V2ClientFixture::wait(m_auth->removeUser(root)).error().kind, ErrorKind::PermissionDenied);
+    V2_VERIFY_OK(apply({.kind = SetPassword, .user = "reader", .password = QStringLiteral("new;pw")}));
+    QCOMPARE(apply({.kind = DeleteUser, .user = rootName}).error().kind, ErrorKind::PermissionDenied);
     m_fixture->client->setCredentials(reader, QStringLiteral("new;pw"));
     V2_VERIFY_OK(V2ClientFixture::wait(m_fixture->keys->get("/app/a")));
     m_fixture->client->setCredentials(root, rootPassword);
-    V2_VERIFY_OK(V2ClientFixture::wait(m_auth->setEnabled(false)));
-    QCOMPARE(*V2ClientFixture::wait(m_auth->isEnabled()), false);
+    V2_VERIFY_OK(apply({.kind = Disable}));
+    QCOMPARE(*V2ClientFixture::wait(m_access->isRequired()), false);
 }
 
 void TestV2Admin::apiSwitchedOff()

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/steadytime.h"
-#include "core/v2/authapi.h"
+#include "core/v2/v2access.h"
 #include "tests/integration/v2fixture.h"
 #include "tests/support/hostileserver.h"
 #include "tests/support/tcprelay.h"
@@ -631,18 +631,23 @@ private slots:
         link.open({server.url()});
         link.put("/app/key", "1");
         link.raw("PUT", "/app/empty?dir=true");
-        const v2::AuthApi auth(link.sharedClient());
-        const QString app = QStringLiteral("app");
+        using enum AccountChange::Kind;
+        V2Access access(link.sharedClient());
         const QString password = QStringLiteral("password");
-        const QStringList below{QStringLiteral("/app/*")};
-        QVERIFY(link.wait(auth.createUser(QStringLiteral("root"), password))->ok());
-        QVERIFY(link.wait(auth.createRole(app, {.read = below, .write = below}))->ok());
-        QVERIFY(link.wait(auth.createUser(app, password, {app}))->ok());
-        QVERIFY(link.wait(auth.setEnabled(true))->ok());
+        const Permission below{.range = KeyRange::prefix("/app/"), .reads = true, .writes = true};
+        const AccountChanges changes{{.kind = AddUser, .user = rootName, .password = password},
+                                     {.kind = AddRole, .role = "app"},
+                                     {.kind = SetPermission, .role = "app", .permission = below},
+                                     {.kind = AddUser, .user = "app", .password = password},
+                                     {.kind = GrantRole, .user = "app", .role = "app"},
+                                     {.kind = Enable}};
+        for (const AccountChange &change : changes)
+            QVERIFY(link.wait(access.change(change))->ok());
         link.client().setCredentials(QStringLiteral("root"), password);
-        const QStringList all{QStringLiteral("/*")};
-        QVERIFY(link.wait(auth.revoke(QStringLiteral("guest"), {.read = all, .write = all}))->ok());
-        link.client().setCredentials(app, password);
+        QVERIFY(link.wait(access.change(
+                              {.kind = SetPermission, .role = guestRole, .permission = {KeyRange::all()}}))
+                    ->ok());
+        link.client().setCredentials(QStringLiteral("app"), password);
 
         KeyStore &store = link.store();
         const auto directory = link.wait(store.get("/app/"));

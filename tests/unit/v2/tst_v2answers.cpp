@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Answers of servers that cannot be had here any more.
-#include "core/v2/authapi.h"
 #include "core/v2/serverapi.h"
+#include "core/v2/v2access.h"
 #include "tests/support/testclass.h"
 
 #include <QJsonDocument>
@@ -13,9 +13,11 @@ using namespace etcdscope;
 
 namespace {
 
-QJsonObject json(const char *text)
+Accounts listed(const char *answer)
 {
-    return QJsonDocument::fromJson(text).object();
+    Accounts accounts;
+    V2Access::takeListed(accounts, QJsonDocument::fromJson(answer).object());
+    return accounts;
 }
 
 } // namespace
@@ -33,27 +35,28 @@ private slots:
 
 void TestV2Answers::users()
 {
-    QVERIFY(v2::AuthApi::usersOf(json(R"({"users":null})")).empty());
+    QVERIFY(listed(R"({"users":null})").users.empty());
     // 2.2 and before.
-    const auto names = v2::AuthApi::usersOf(json(R"({"users":["alice","root"]})"));
+    const auto names = listed(R"({"users":["alice","root"]})").users;
     QCOMPARE(names.size(), size_t(2));
-    QCOMPARE(names[0].name, QStringLiteral("alice"));
-    const auto users = v2::AuthApi::usersOf(json(
-        R"({"users":[{"user":"a","roles":[{"role":"r","permissions":{"kv":{"read":["/*"],"write":null}}}]},)"
-        R"({"user":"b","roles":null},{"user":"c","roles":["r","s"]}]})"));
-    QCOMPARE(users[0].roles, QStringList(QStringLiteral("r")));
-    QVERIFY(users[1].roles.isEmpty());
-    QCOMPARE(users[2].roles, QStringList({QStringLiteral("r"), QStringLiteral("s")}));
+    QVERIFY(names.contains("alice"));
+    const auto users =
+        listed(
+            R"({"users":[{"user":"a","roles":[{"role":"r","permissions":{"kv":{"read":["/*"],"write":null}}}]},)"
+            R"({"user":"b","roles":null},{"user":"c","roles":["r","s"]}]})")
+            .users;
+    QCOMPARE(users.at("a"), QByteArrayList{"r"});
+    QVERIFY(users.at("b").isEmpty());
+    QCOMPARE(users.at("c"), QByteArrayList({"r", "s"}));
 }
 
 void TestV2Answers::roles()
 {
-    QVERIFY(v2::AuthApi::rolesOf(json(R"({"roles":null})")).empty());
-    QCOMPARE(v2::AuthApi::rolesOf(json(R"({"roles":["guest"]})"))[0].name, QStringLiteral("guest"));
-    const auto roles = v2::AuthApi::rolesOf(
-        json(R"({"roles":[{"role":"r","permissions":{"kv":{"read":["/a*"],"write":null}}}]})"));
-    QCOMPARE(roles[0].permissions.read, QStringList(QStringLiteral("/a*")));
-    QVERIFY(roles[0].permissions.write.isEmpty());
+    QVERIFY(listed(R"({"roles":null})").roles.empty());
+    QVERIFY(listed(R"({"roles":["guest"]})").roles.contains("guest"));
+    const auto roles =
+        listed(R"({"roles":[{"role":"r","permissions":{"kv":{"read":["/a*"],"write":null}}}]})").roles;
+    QVERIFY(roles.at("r") == PermissionList({{.range = KeyRange::prefix("/a"), .reads = true}}));
 }
 
 void TestV2Answers::versions_data()

@@ -2,7 +2,7 @@
 //
 // What a real etcd will not do: redirects, a path before everything, answers that break off.
 #include "core/net/callpolicy.h"
-#include "core/v2/authapi.h"
+#include "core/v2/v2access.h"
 #include "tests/support/scriptedhttpserver.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"
@@ -430,7 +430,8 @@ void TestV2Client::readBeforeAWriteLeavesNoDoubt()
     QCOMPARE(directory.error().kind, ErrorKind::Network);
     QCOMPARE(directory.error().fate, RequestFate::NotSent);
     const auto user = V2ClientFixture::wait(
-        v2::AuthApi(fixture.client).createUser(QStringLiteral("u"), QStringLiteral("p")));
+        V2Access(fixture.client)
+            .change({.kind = AccountChange::Kind::AddUser, .user = "u", .password = QStringLiteral("p")}));
     QCOMPARE(user.error().fate, RequestFate::NotSent);
     for (int i = 0; i < server.requestCount(); ++i)
         QVERIFY(server.request(i).head.startsWith("get "));
