@@ -7,42 +7,6 @@ namespace {
 
 using Cause = ConnectionTest::Cause;
 
-Cause causeOfTls(TlsCause cause)
-{
-    switch (cause) {
-    case TlsCause::Expired:
-        return Cause::CertificateExpired;
-    case TlsCause::NotYetValid:
-        return Cause::CertificateNotYetValid;
-    case TlsCause::WrongName:
-        return Cause::WrongName;
-    case TlsCause::UnknownAuthority:
-        return Cause::UnknownAuthority;
-    case TlsCause::SelfSigned:
-        return Cause::SelfSigned;
-    case TlsCause::Revoked:
-        return Cause::CertificateRevoked;
-    case TlsCause::NotAccepted:
-        return Cause::CertificateNotAccepted;
-    case TlsCause::ClientCertificateRequired:
-        return Cause::ClientCertificateRequired;
-    case TlsCause::ClientCertificateRefused:
-        return Cause::ClientCertificateRefused;
-    case TlsCause::BadSignature:
-        return Cause::BadSignature;
-    case TlsCause::WrongUsage:
-        return Cause::WrongUsage;
-    case TlsCause::TooWeak:
-        return Cause::TooWeak;
-    case TlsCause::ClientCertificateForServers:
-        return Cause::ClientCertificateForServers;
-    case TlsCause::NotTls:
-        return Cause::NotTls;
-    default:
-        return Cause::TlsFailed;
-    }
-}
-
 Cause causeOfUnavailable(const QString &words)
 {
     // Without a quorum etcd gives up after some seconds, in one of these ways.
@@ -59,7 +23,7 @@ Cause causeOfError(const Error &error)
 {
     switch (error.kind) {
     case ErrorKind::Tls:
-        return causeOfTls(error.tlsCause);
+        return Cause::TlsFailed;
     case ErrorKind::Timeout:
         return error.grpcCode >= 0 ? Cause::NoLeader : Cause::NoAnswer;
     case ErrorKind::Network:

@@ -83,23 +83,8 @@ public:
         NoSocket, ///< a Unix socket is missing, or closed to this user; the error says which
 
         // Tls
-        CertificateExpired,
-        CertificateNotYetValid,
-        WrongName,
-        UnknownAuthority,
-        SelfSigned,
-        CertificateRevoked,
-        BadSignature,
-        WrongUsage,
-        TooWeak,
-        CertificateNotAccepted, ///< not one of the accepted fingerprints
-        ClientCertificateRequired,
-        ClientCertificateRefused,
-        ClientCertificateForServers,
         PlainServer, ///< an https endpoint, but the port speaks plain HTTP: http may be right
-        NotTls,      ///< an https endpoint, but the port speaks neither TLS nor HTTP
-        TlsFailed,   ///< any other TLS error
-
+        TlsFailed,   ///< any other TLS error; StageResult::tlsCause() says which
         // Http
         TlsServer,   ///< an http endpoint, but the port speaks TLS: https may be right
         PeerPort,    ///< etcd's port for other members (often 2380)
@@ -143,6 +128,12 @@ public:
         std::optional<Error> error;           ///< set when Failed, may be set when Warned
         std::optional<TunnelFailure> tunnel;  ///< set with Cause::TunnelFailed
         std::optional<ProxyRoute> proxy = {}; ///< may be set with Cause::ProxyFailed
+
+        /// None unless the cause is TlsFailed.
+        [[nodiscard]] TlsCause tlsCause() const
+        {
+            return cause == Cause::TlsFailed && error ? error->tlsCause : TlsCause::None;
+        }
     };
 
     struct EndpointResult

@@ -475,7 +475,7 @@ void EndpointTest::fail(Stage stage, Cause cause, const Error &error)
         at(stage).proxy = proxyRouteOf(m_settings, m_result.endpoint);
     finish(stage, State::Failed, at(stage).proxy ? Cause::ProxyFailed : cause);
     at(stage).error = error;
-    if (cause == Cause::ClientCertificateRequired)
+    if (at(stage).tlsCause() == TlsCause::ClientCertificateRequired)
         m_result.asksForCertificate = true;
     for (ConnectionTest::StageResult &later : m_result.stages) {
         if (later.state == State::Waiting)

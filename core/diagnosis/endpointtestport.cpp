@@ -30,8 +30,7 @@ void EndpointTest::lookForPlainServer(const Error &error)
         // A server of TLS may have an answer in plain text too: 400, this is HTTPS.
         const QByteArray head = m_socket->peek(answerHead);
         const bool isPlain = head.startsWith("HTTP/") && !head.endsWith(" 400");
-        const Cause otherwise = error.tlsCause == TlsCause::NotTls ? Cause::NotTls : Cause::TlsFailed;
-        fail(Stage::Tls, isPlain ? Cause::PlainServer : otherwise, error);
+        fail(Stage::Tls, isPlain ? Cause::PlainServer : Cause::TlsFailed, error);
     };
     connect(m_socket.get(), &QAbstractSocket::connected, this,
             [this] { m_socket->write("GET /version HTTP/1.0\r\n\r\n"); });

@@ -5,6 +5,7 @@
 #include "core/session/session.h"
 #include "tests/support/etcdserver.h"
 
+#include <QMap>
 #include <QMetaEnum>
 #include <QSignalSpy>
 #include <QTest>
@@ -35,14 +36,38 @@ namespace etcdscope {
     return test;
 }
 
+/// Null for a cause that says no more than Cause::TlsFailed.
+[[nodiscard]] inline const char *tlsCauseName(TlsCause cause)
+{
+    const QMap<TlsCause, const char *> names{
+        {TlsCause::Expired, "CertificateExpired"},
+        {TlsCause::NotYetValid, "CertificateNotYetValid"},
+        {TlsCause::WrongName, "WrongName"},
+        {TlsCause::UnknownAuthority, "UnknownAuthority"},
+        {TlsCause::SelfSigned, "SelfSigned"},
+        {TlsCause::Revoked, "CertificateRevoked"},
+        {TlsCause::BadSignature, "BadSignature"},
+        {TlsCause::WrongUsage, "WrongUsage"},
+        {TlsCause::TooWeak, "TooWeak"},
+        {TlsCause::NotAccepted, "CertificateNotAccepted"},
+        {TlsCause::ClientCertificateRequired, "ClientCertificateRequired"},
+        {TlsCause::ClientCertificateRefused, "ClientCertificateRefused"},
+        {TlsCause::ClientCertificateForServers, "ClientCertificateForServers"},
+        {TlsCause::NotTls, "NotTls"}};
+    return names.value(cause);
+}
+
 /// "Tls WrongName", or "works" with what was warned of.
 [[nodiscard]] inline QString outcome(const ConnectionTest::EndpointResult &result)
 {
     const auto word = [](auto value) {
         return QString::fromLatin1(QMetaEnum::fromType<decltype(value)>().valueToKey(int(value)));
     };
-    if (const auto failed = result.failedStage())
-        return word(*failed) + QLatin1Char(' ') + word(result.stage(*failed).cause);
+    if (const auto failed = result.failedStage()) {
+        const ConnectionTest::StageResult &stage = result.stage(*failed);
+        const char *const ofTls = tlsCauseName(stage.tlsCause());
+        return word(*failed) + QLatin1Char(' ') + (ofTls ? QString::fromLatin1(ofTls) : word(stage.cause));
+    }
     QString text = result.works() ? QStringLiteral("works") : QStringLiteral("undecided");
     for (const ConnectionTest::StageResult &stage : result.stages) {
         if (stage.state == ConnectionTest::State::Warned)

@@ -2,7 +2,6 @@
 //
 // Whenever etcdctl refuses a server, Etcdscope does. Whenever it connects, Etcdscope does, apart from weak
 // keys. docs/testing.md has the variables that choose the sets and the judge.
-#include "core/diagnosis/connectioncause.h"
 #include "core/playground/loopbackports.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/trust/certificatesets.h"
@@ -161,7 +160,6 @@ private slots:
             QVERIFY2(complaint.isEmpty() == (isSound || set.hasWeakKey),
                      about(QString::fromUtf8(complaint)).constData());
         }
-        const ConnectionTest::Cause cause = causeOfError({.kind = ErrorKind::Tls, .tlsCause = set.cause});
         for (const Way way : {Way::Grpc, Way::Gateway, Way::V2}) {
             if ((way == Way::V2 && !m_hasV2) || (m_isSample && int(way) != seed % 4))
                 continue;
@@ -170,7 +168,7 @@ private slots:
             const ConnectionTest::EndpointResult &result = test->results().front();
             QVERIFY2(test->settingsError() ? test->settingsError()->tlsCause == set.cause
                      : isSound             ? result.works()
-                                           : result.stage(ConnectionTest::Stage::Tls).cause == cause,
+                                           : result.stage(ConnectionTest::Stage::Tls).tlsCause() == set.cause,
                      about(name + outcome(result)).constData());
             QCOMPARE(result.asksForCertificate, set.files.certificateFile.isEmpty());
 

@@ -43,7 +43,7 @@ void adviseOnTrust(ConnectAdvice &advice, const ConnectionTest::EndpointResult &
     advice.parts = {ConnectForm::Part::Certificates};
     if (result.chain.isEmpty())
         return;
-    if (result.stage(ConnectionTest::Stage::Tls).cause == ConnectionTest::Cause::SelfSigned) {
+    if (result.stage(ConnectionTest::Stage::Tls).tlsCause() == TlsCause::SelfSigned) {
         advice.remedy = AdviceText::tr(
             "Choose its file as the CA certificate, or check and accept it with Show Certificate.");
     } else {
@@ -55,6 +55,33 @@ void adviseOnTrust(ConnectAdvice &advice, const ConnectionTest::EndpointResult &
     }
     if (result.asksForCertificate)
         advice.remedy += u' ' + AdviceText::tr("The server also asks for a client certificate.");
+}
+
+void adviseOnTls(ConnectAdvice &advice, TlsCause cause, const ConnectionTest::EndpointResult &result,
+                 const TlsSettings &tls)
+{
+    using enum ConnectForm::Part;
+    switch (cause) {
+    case TlsCause::UnknownAuthority:
+    case TlsCause::SelfSigned:
+        adviseOnTrust(advice, result, tls);
+        break;
+    case TlsCause::WrongName:
+        advice.parts = {ServerName, Address};
+        if (const QString names = validNames(result.chain.value(0));
+            !names.isEmpty() && !result.chain.first().subjectAlternativeNames().isEmpty())
+            advice.remedy =
+                AdviceText::tr("Use one of its names as the address, or as the server name: %1.").arg(names);
+        break;
+    case TlsCause::Expired:
+    case TlsCause::NotYetValid:
+    case TlsCause::Revoked:
+    case TlsCause::NotAccepted:
+    case TlsCause::WrongUsage:
+        break; // no field helps: the server's certificate must change
+    default:
+        advice.parts = {cause == TlsCause::NotTls ? Address : Certificates};
+    }
 }
 
 void offerProxy(ConnectAdvice &advice, const QUrl &url)
@@ -96,24 +123,8 @@ ConnectAdvice adviceFor(const ConnectionTest::EndpointResult &result, const Sess
         advice.remedy = tried.tls.isOnSshHost ? errorSentence(error) : QString();
         advice.parts = {Certificates};
         break;
-    case Cause::UnknownAuthority:
-    case Cause::SelfSigned:
-        adviseOnTrust(advice, result, tried.tls);
-        break;
-    case Cause::WrongName:
-        advice.parts = {ServerName, Address};
-        if (const QString names = validNames(result.chain.value(0));
-            !names.isEmpty() && !result.chain.first().subjectAlternativeNames().isEmpty())
-            advice.remedy =
-                AdviceText::tr("Use one of its names as the address, or as the server name: %1.").arg(names);
-        break;
-    case Cause::BadSignature:
-    case Cause::TooWeak:
-    case Cause::ClientCertificateRequired:
-    case Cause::ClientCertificateRefused:
-    case Cause::ClientCertificateForServers:
     case Cause::TlsFailed:
-        advice.parts = {Certificates};
+        adviseOnTls(advice, stage.tlsCause(), result, tried.tls);
         break;
     case Cause::TlsServer:
         advice.remedy = AdviceText::tr("If the cluster has a CA of its own, choose its files first.");
@@ -164,12 +175,6 @@ ConnectAdvice adviceFor(const ConnectionTest::EndpointResult &result, const Sess
     case Cause::PermissionDenied:
         advice.parts = {Login};
         break;
-    case Cause::CertificateExpired:
-    case Cause::CertificateNotYetValid:
-    case Cause::CertificateRevoked:
-    case Cause::CertificateNotAccepted:
-    case Cause::WrongUsage:
-        break; // no field helps: the server's certificate must change
     default:
         advice.parts = {Address};
         advice.mayNeedTunnel = result.failedStage() <= ConnectionTest::Stage::Tcp;

@@ -32,20 +32,22 @@ bool isReached(const ConnectionTest::EndpointResult &result)
 /// Whether retrying is useless until the user changes a TLS setting. etcd logs a warning for each attempt.
 bool needsOtherTlsSettings(const ConnectionTest::EndpointResult *result)
 {
-    using enum ConnectionTest::Cause;
+    using enum TlsCause;
     const auto failed = result->failedStage();
-    const QList causes{TlsServer,
-                       PlainServer,
-                       UnknownAuthority,
+    if (!failed)
+        return false;
+    const ConnectionTest::StageResult &stage = result->stage(*failed);
+    const QList causes{UnknownAuthority,
                        SelfSigned,
                        BadSignature,
                        WrongName,
                        TooWeak,
-                       CertificateNotAccepted,
+                       NotAccepted,
                        ClientCertificateRequired,
                        ClientCertificateRefused,
                        ClientCertificateForServers};
-    return failed && causes.contains(result->stage(*failed).cause);
+    return stage.cause == ConnectionTest::Cause::TlsServer ||
+           stage.cause == ConnectionTest::Cause::PlainServer || causes.contains(stage.tlsCause());
 }
 
 ConnectionTest::EndpointResult blankResult(const QUrl &endpoint)
@@ -294,7 +296,8 @@ void ConnectAttempt::updateFromTest()
                failed &&
                (!m_test->isRunning() || (*failed > ConnectionTest::Stage::Tcp && !isForEnteredSettings()))) {
         const bool isReported = m_result.failedStage() == failed && m_result.chain == furthest->chain &&
-                                m_result.stage(*failed).cause == furthest->stage(*failed).cause;
+                                m_result.stage(*failed).cause == furthest->stage(*failed).cause &&
+                                m_result.stage(*failed).tlsCause() == furthest->stage(*failed).tlsCause();
         if (!isReported || awaitsResult() || m_patience.isActive())
             reportFailure(*furthest);
     } else if (!failed && (isForEnteredSettings() || m_patience.isActive())) {

@@ -104,7 +104,7 @@ void showServerCertificate(const ConnectionTest &test, const ConnectionTest::End
     const QByteArray fingerprint = fingerprintOf(certificate);
     // Show the host names last. Anybody can choose them, and could imitate a fingerprint line with one.
     const QString names = u'\n' + TestReport::tr("Valid for: %1").arg(validNames(certificate));
-    if (!canAccept(stage.cause)) {
+    if (!canAccept(stage.tlsCause())) {
         ask(*parent, {.name = "test.question",
                       .title = endpointText(result.endpoint),
                       .text = TestReport::tr("SHA-256: %1", "fingerprint").arg(fingerprintText(fingerprint)) +

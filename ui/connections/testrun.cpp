@@ -53,7 +53,7 @@ TestRun::Verdict TestRun::verdict() const
         if (const ConnectionTest::StageResult *const warned = firstWarning())
             return {Severity::Warning,
                     tr("%n endpoint(s) working.", nullptr, working) + u' ' +
-                        QString(causeText(*warned) + u' ' + remedyText(warned->cause)).trimmed()};
+                        QString(causeText(*warned) + u' ' + remedyText(*warned)).trimmed()};
         QString text = tr("Test passed: %n endpoint(s) working.", nullptr, working);
         if (!deciding.empty() && deciding.front()->isOlder)
             text += u' ' + tr("The v2 API uses the old port of etcd 0.4: %1.")
@@ -78,7 +78,7 @@ QString TestRun::failureText() const
     QString why =
         tr("%1, %2: %3 %4", "an endpoint, a stage, what is wrong, what helps")
             .arg(endpointText(failing.endpoint), stageName(stage), causeText(result), remedyText(result));
-    if (result.cause == ConnectionTest::Cause::WrongName && !failing.chain.isEmpty())
+    if (result.tlsCause() == TlsCause::WrongName && !failing.chain.isEmpty())
         why += u' ' + tr("The certificate is valid for: %1.", "names").arg(validNames(failing.chain.first()));
     return why.trimmed();
 }
@@ -99,7 +99,7 @@ const ConnectionTest::EndpointResult *TestRun::acceptable() const
     if (!m_canKeep || m_test->isRunning())
         return nullptr;
     for (const ConnectionTest::EndpointResult &result : m_test->results()) {
-        if (!result.chain.isEmpty() && canAccept(result.stage(ConnectionTest::Stage::Tls).cause))
+        if (!result.chain.isEmpty() && canAccept(result.stage(ConnectionTest::Stage::Tls).tlsCause()))
             return &result;
     }
     return nullptr;

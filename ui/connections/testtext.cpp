@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/testtext.h"
 
-#include "core/diagnosis/connectioncause.h"
 #include "core/net/tlstrust.h"
 #include "core/net/transporterror.h"
 #include "ui/connections/tlstext.h"
@@ -27,19 +26,6 @@ public:
     static QString cause(Cause cause);
     static QString remedy(Cause cause);
 };
-
-/// Of causes that an Error tells too, which then has the words.
-TlsCause tlsCauseOf(Cause cause)
-{
-    using enum TlsCause;
-    for (const TlsCause tls : {Expired, NotYetValid, WrongName, UnknownAuthority, SelfSigned, Revoked,
-                               NotAccepted, ClientCertificateRequired, ClientCertificateRefused, BadSignature,
-                               WrongUsage, TooWeak, ClientCertificateForServers, NotTls}) {
-        if (causeOfError({.kind = ErrorKind::Tls, .tlsCause = tls}) == cause)
-            return tls;
-    }
-    return None;
-}
 
 QString TestText::cause(Cause cause)
 {
@@ -110,7 +96,7 @@ QString TestText::cause(Cause cause)
     case Cause::TlsServer:
         return tr("This port uses TLS, not plain HTTP.");
     default:
-        return tlsSentence(tlsCauseOf(cause));
+        return {};
     }
 }
 
@@ -180,7 +166,7 @@ QString TestText::remedy(Cause cause)
     case Cause::BadTlsFile:
         return tr("Edit the connection and choose another file under Security.");
     default:
-        return tlsRemedy(tlsCauseOf(cause));
+        return {};
     }
 }
 
@@ -268,6 +254,8 @@ QString causeText(const ConnectionTest::StageResult &stage)
     if (stage.error && isOfCommonNameOnly(*stage.error))
         return TestText::tr(
             "The server's certificate has no subject alternative name, and its common name does not count.");
+    if (const QString ofTls = tlsSentence(stage.tlsCause()); !ofTls.isEmpty())
+        return ofTls;
     const QString known = stage.cause == Cause::Redirected && stage.error ? errorSentence(*stage.error)
                                                                           : TestText::cause(stage.cause);
     if (!known.isEmpty())
@@ -286,24 +274,17 @@ QString remedyText(const ConnectionTest::StageResult &stage)
 {
     if (stage.error && isOfCommonNameOnly(*stage.error))
         return errorRemedy(*stage.error);
+    if (stage.cause == Cause::TlsFailed)
+        return tlsRemedy(stage.tlsCause());
     return stage.tunnel ? tunnelRemedy(*stage.tunnel) : remedyText(stage.cause);
 }
 
-bool canAccept(Cause cause)
+bool canAccept(TlsCause cause)
 {
-    switch (cause) {
-    case Cause::CertificateExpired:
-    case Cause::CertificateNotYetValid:
-    case Cause::WrongName:
-    case Cause::UnknownAuthority:
-    case Cause::SelfSigned:
-    case Cause::BadSignature:
-    case Cause::WrongUsage:
-    case Cause::CertificateNotAccepted:
-        return true;
-    default:
-        return false;
-    }
+    using enum TlsCause;
+    return QList{Expired,    NotYetValid,  WrongName,  UnknownAuthority,
+                 SelfSigned, BadSignature, WrongUsage, NotAccepted}
+        .contains(cause);
 }
 
 } // namespace etcdscope

@@ -22,6 +22,6 @@ namespace etcdscope {
 [[nodiscard]] QString remedyText(const ConnectionTest::StageResult &stage);
 
 /// Whether it would help to accept exactly the certificate that the server showed.
-[[nodiscard]] bool canAccept(ConnectionTest::Cause cause);
+[[nodiscard]] bool canAccept(TlsCause cause);
 
 } // namespace etcdscope
