@@ -88,8 +88,6 @@ bool ConnectionTest::loadIdentity(const RemoteFileContents &remote)
         return false;
     }
     *m_identity = std::move(*identity);
-    for (const TlsIdentity::Warning &warning : m_identity->warnings)
-        m_warnings.push_back({warning.cause, warning.detail});
     return true;
 }
 

@@ -156,13 +156,6 @@ public:
         [[nodiscard]] bool isDone() const;
     };
 
-    /// A warning about the client certificate: it has expired or is not valid yet.
-    struct Warning
-    {
-        TlsCause cause = TlsCause::None;
-        QString detail; ///< names the file
-    };
-
     explicit ConnectionTest(SessionSettings settings, QObject *parent = nullptr);
     /// Cancels the test.
     ~ConnectionTest() override;
@@ -181,7 +174,6 @@ public:
     [[nodiscard]] const std::vector<EndpointResult> &results() const { return m_results; }
     /// Why a TLS file cannot be used (Cause::BadTlsFile). Then no endpoint is tested.
     [[nodiscard]] const std::optional<Error> &settingsError() const { return m_settingsError; }
-    [[nodiscard]] const std::vector<Warning> &warnings() const { return m_warnings; }
     /// Returns the results that decide whether the connection works. These are those of the normal endpoints,
     /// or, if none of them works, those of the older endpoints that do.
     [[nodiscard]] std::vector<const EndpointResult *> deciding() const;
@@ -218,7 +210,6 @@ private:
                                                         // identity
     QTimer m_report;
     std::optional<Error> m_settingsError;
-    std::vector<Warning> m_warnings;
     bool m_running = false;
 };
 

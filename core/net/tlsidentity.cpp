@@ -6,7 +6,6 @@
 #include "core/net/tlstrust.h"
 
 #include <QCryptographicHash>
-#include <QDateTime>
 #include <QDir>
 #include <QSslCertificate>
 #include <QSslKey>
@@ -38,18 +37,6 @@ std::optional<Error> loadClient(const TlsFiles &files, TlsIdentity &identity)
         files.certificate.isPlainPem && own == files.certificate.certificates.front();
     identity.forms.isKeyPem = files.key.isPlainPem && client->key == files.key.keys.front();
     identity.forms.isKeyEncrypted = files.key.hasEncryptedKey;
-
-    const QDateTime now = QDateTime::currentDateTimeUtc();
-    if (own.expiryDate() < now) {
-        identity.warnings.push_back({TlsCause::Expired, QStringLiteral("%1: expired at %2")
-                                                            .arg(QDir::toNativeSeparators(path),
-                                                                 own.expiryDate().toString(Qt::ISODate))});
-    } else if (own.effectiveDate() > now) {
-        identity.warnings.push_back(
-            {TlsCause::NotYetValid,
-             QStringLiteral("%1: not valid before %2")
-                 .arg(QDir::toNativeSeparators(path), own.effectiveDate().toString(Qt::ISODate))});
-    }
     return std::nullopt;
 }
 

@@ -6,8 +6,6 @@
 
 #include <QSslConfiguration>
 
-#include <vector>
-
 class QSslCertificate;
 
 namespace etcdscope {
@@ -23,12 +21,6 @@ void prepareTls();
 /// TlsSettings with the contents of their files, ready to make connections.
 struct TlsIdentity
 {
-    struct Warning
-    {
-        TlsCause cause = TlsCause::None; ///< Expired or NotYetValid; concerns the client certificate
-        QString detail;                  ///< names the file
-    };
-
     QSslConfiguration configuration = systemTlsConfiguration();
     /// Those of the CA file, or else of authoritiesOfEnvironment(). If it is empty, the CAs of
     /// `configuration` count. See core/net/tlstrust.h for how they are used.
@@ -37,7 +29,6 @@ struct TlsIdentity
     /// SHA-256, 32 bytes each. If the list is not empty, exactly these certificates are accepted, whatever
     /// verification says.
     QByteArrayList acceptedFingerprints;
-    std::vector<Warning> warnings;
     TlsFileForms forms;
 };
 

@@ -195,7 +195,6 @@ void TestConnection::mutualTls()
     settings.tls.keyFile = late + QStringLiteral(".key");
     const auto expired = tested(settings);
     QCOMPARE(outcome(expired->results().front()), QStringLiteral("Tls ClientCertificateRefused"));
-    QCOMPARE(expired->warnings().size(), size_t(1));
     settings.tls.certificateFile = strangers.clientFile();
     settings.tls.keyFile = strangers.clientKeyFile();
     QCOMPARE(outcome(settings), QStringLiteral("Tls ClientCertificateRefused"));

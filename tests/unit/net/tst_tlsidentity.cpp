@@ -87,7 +87,7 @@ private slots:
     void passphrase();
     void faultNamesFileAndCause_data();
     void faultNamesFileAndCause();
-    void expiredCertificateIsAWarning();
+    void expiredCertificateIsLoaded();
     void derCertificates();
     void authorityOfOneConnectionStaysItsOwn();
     void onlyThePinnedCertificate();
@@ -186,7 +186,6 @@ void TestTlsIdentity::keyOfEveryForm()
     QVERIFY2(identity, qPrintable(identity ? QString() : identity.error().toString()));
     QVERIFY(!identity->configuration.privateKey().isNull());
     QCOMPARE(identity->configuration.localCertificateChain().size(), 1);
-    QVERIFY(identity->warnings.empty());
 }
 
 void TestTlsIdentity::passphrase()
@@ -256,7 +255,7 @@ void TestTlsIdentity::faultNamesFileAndCause()
              qPrintable(identity.error().detail));
 }
 
-void TestTlsIdentity::expiredCertificateIsAWarning()
+void TestTlsIdentity::expiredCertificateIsLoaded()
 {
     const QString base = m_certificates->issueClient(QStringLiteral("late"), -1);
     QVERIFY(!base.isEmpty());
@@ -267,9 +266,6 @@ void TestTlsIdentity::expiredCertificateIsAWarning()
                                            .acceptedFingerprints = {}},
                                           {});
     QVERIFY(identity);
-    QCOMPARE(identity->warnings.size(), size_t(1));
-    QCOMPARE(identity->warnings.front().cause, TlsCause::Expired);
-    QVERIFY(QDir::fromNativeSeparators(identity->warnings.front().detail).contains(base));
 }
 
 void TestTlsIdentity::derCertificates()
