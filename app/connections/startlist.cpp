@@ -48,7 +48,7 @@ constexpr int presentingPause = 20;     // milliseconds
 QString idOfAddress(const QString &address)
 {
     const auto endpoints = EndpointSet::parse({address});
-    return endpoints ? shelfName({.name = {}, .endpoints = *endpoints}) : QString();
+    return endpoints ? shelfName(SessionSettings{{}, *endpoints}) : QString();
 }
 
 } // namespace
@@ -254,7 +254,7 @@ Profile StartList::profileOfAddress(const QString &id, const QString &address) c
     if (const QJsonObject known = m_health.record(id).connection; !known.isEmpty())
         return profileFromJson(known);
     const auto endpoints = EndpointSet::parse({address});
-    return endpoints ? profileOf({.name = {}, .endpoints = *endpoints}) : Profile();
+    return endpoints ? profileOf(SessionSettings{{}, *endpoints}) : Profile();
 }
 
 WaitingWork StartList::unsavedWorkOf(const QString &id) const

@@ -54,7 +54,7 @@ std::unique_ptr<Session> sessionOfFiles(const SnapshotOpening &opening, const QS
         name = (isUncertain ? FileReopener::tr("%1 (data directory, uncertain keys)")
                             : FileReopener::tr("%1 (data directory)"))
                    .arg(MemberFilesText::name(*opening.member()));
-    return std::make_unique<Session>(SessionSettings{.name = name, .endpoints = {}}, std::move(services));
+    return std::make_unique<Session>(SessionSettings{{.name = name}}, std::move(services));
 }
 
 QString nameOfFile(const QString &path)

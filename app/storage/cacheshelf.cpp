@@ -133,7 +133,7 @@ IndexCache *CacheShelf::provide(Session &session)
     const SessionSettings &settings = session.settings();
     if (!settings.keepWork) {
         tidy({shelfName(settings),
-              shelfName({.name = {}, .endpoints = settings.endpoints, .tunnel = settings.tunnel})});
+              shelfName(SessionSettings{{.tunnel = settings.tunnel}, settings.endpoints})});
         return nullptr;
     }
     IndexCache &cache = session.cacheKeysIn(QDir(m_folder).filePath(fileName(settings, cacheEnding)));

@@ -103,8 +103,8 @@ void PlaygroundLauncher::offerSession()
 {
     if (!m_isStarting)
         return;
-    SessionSettings settings{
-        .name = tr("playground"), .endpoints = m_endpoints, .keepWork = false, .isTemporary = true};
+    SessionSettings settings{{.name = tr("playground"), .keepWork = false}, m_endpoints};
+    settings.isTemporary = true;
     // A busy computer looks like a slow link. The log would then begin with refused requests for gzip.
     settings.compression = false;
     offer(std::make_unique<Session>(std::move(settings)));

@@ -26,10 +26,17 @@ constexpr qint64 emptyingSecond = 8; // emptiedFolders are deleted at this secon
 // A transaction is closed at this size, well below etcd's limit, so that it does not delay other writes.
 constexpr qsizetype batchBytes = 256 * 1024;
 
+SessionSettings writerSettings(const EndpointSet &endpoints)
+{
+    SessionSettings settings{{.keepWork = false}, endpoints};
+    settings.loadsKeys = false;
+    return settings;
+}
+
 } // namespace
 
 SampleWriter::SampleWriter(const EndpointSet &endpoints, const std::vector<TourStop> &stops)
-    : m_session({.name = {}, .endpoints = endpoints, .keepWork = false, .loadsKeys = false})
+    : m_session(writerSettings(endpoints))
 {
     for (const TourStop &stop : stops) {
         m_keys.insert(m_keys.end(), stop.keys.begin(), stop.keys.end());

@@ -131,7 +131,7 @@ void Application::buildOpeners(UserDefinitions &definitions)
     connect(m_tabs.get(), &TabConnections::replacementReady, m_opener, &TabOpener::replaceSession);
     connect(m_window.get(), &MainWindow::openRequested, m_opener,
             [this](const EndpointSet &endpoints, const QList<QUrl> &older) {
-                if (!m_startList->showTab(shelfName({.name = {}, .endpoints = endpoints}), QString()))
+                if (!m_startList->showTab(shelfName(SessionSettings{{}, endpoints}), QString()))
                     m_opener->openEndpoints(endpoints, older);
             });
     m_playground = std::make_unique<PlaygroundOpener>(*m_window, *m_opener, *m_task);

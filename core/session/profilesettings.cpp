@@ -59,67 +59,25 @@ Result<SessionSettings> sessionSettings(const Profile &profile)
         return endpoints.error();
     if (profile.tunnel.isSet() && std::ranges::any_of(endpoints->urls(), isSocket))
         return Error::local(QStringLiteral("a Unix socket cannot be reached through a tunnel"));
-    SessionSettings settings;
-    settings.name = profile.name;
-    settings.endpoints = std::move(*endpoints);
+    SessionSettings settings{profile, std::move(*endpoints)};
     if (profile.api != Profile::ApiChoice::V3)
         settings.olderEndpoints = olderEndpoints(addresses);
-    settings.api = profile.api;
     if (const auto taken = takePathPrefixes(settings, profile.basePath, profile.versionPrefix); !taken)
         return taken.error();
-    settings.redirects = profile.redirects;
-    settings.prefixes = profile.prefixes;
-    settings.separator = profile.separator;
-    settings.transport = profile.transport;
-    settings.loadMode = profile.loadMode;
-    settings.tls = profile.tls;
     settings.login.user = profile.usesToken ? QString() : profile.user;
-    settings.proxy = profile.proxy;
-    settings.tunnel = profile.tunnel;
-    settings.connectTimeout = profile.connectTimeout;
-    settings.callTimeout = profile.callTimeout;
-    settings.compression = profile.compression;
-    settings.environment = profile.environment;
-    settings.readOnly = profile.readOnly;
-    settings.keepWork = profile.keepWork;
-    settings.keepSecrets = profile.keepSecrets;
-    settings.keepHistory = profile.keepHistory;
-    settings.keepVisits = profile.keepVisits;
     settings.profile = profile.id;
-    settings.isFromOthers = profile.isFromOthers;
     return settings;
 }
 
 Profile profileOf(const SessionSettings &settings)
 {
     Profile profile;
-    profile.name = settings.name;
+    static_cast<ConnectionOptions &>(profile) = settings;
     const QList<QUrl> urls = settings.endpoints.urls();
     for (const QUrl &url : urls)
         profile.endpoints += endpointText(url);
-    profile.api = settings.api;
-    profile.basePath = settings.basePath;
-    profile.versionPrefix = settings.versionPrefix;
-    profile.redirects = settings.redirects;
-    profile.prefixes = settings.prefixes;
-    profile.separator = settings.separator;
-    profile.transport = settings.transport;
-    profile.loadMode = settings.loadMode;
-    profile.tls = settings.tls;
     profile.user = settings.login.user;
     profile.usesToken = !settings.login.token.isEmpty();
-    profile.proxy = settings.proxy;
-    profile.tunnel = settings.tunnel;
-    profile.connectTimeout = settings.connectTimeout;
-    profile.callTimeout = settings.callTimeout;
-    profile.compression = settings.compression;
-    profile.environment = settings.environment;
-    profile.readOnly = settings.readOnly;
-    profile.keepWork = settings.keepWork;
-    profile.keepSecrets = settings.keepSecrets;
-    profile.keepHistory = settings.keepHistory;
-    profile.keepVisits = settings.keepVisits;
-    profile.isFromOthers = settings.isFromOthers;
     return profile;
 }
 

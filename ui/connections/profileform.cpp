@@ -271,7 +271,7 @@ void ProfileForm::take(const Profile &read, const std::optional<QString> &passwo
 {
     const Profile usual;
     Profile now = profile();
-    const auto put = [&](auto Profile::*field) {
+    const auto put = [&](auto field) {
         if (!(read.*field == usual.*field))
             now.*field = read.*field;
     };

@@ -78,7 +78,7 @@ class TestNamespaceWindow : public QObject, TransferFixture
     {
         SnapshotOpening opening(path("monday.db"));
         QVERIFY(QSignalSpy(&opening, &SnapshotOpening::finished).wait(30'000));
-        addTab(std::make_unique<Session>(SessionSettings{.name = QStringLiteral("monday"), .endpoints = {}},
+        addTab(std::make_unique<Session>(SessionSettings{{.name = QStringLiteral("monday")}},
                                          opening.services()));
     }
 

@@ -36,7 +36,7 @@ class TestTimelineRecorder : public QObject
     struct Tab
     {
         Tab(const QList<QUrl> &urls, const QString &path, Profile::ApiChoice api = Profile::ApiChoice::V3)
-            : session({.name = {}, .endpoints = *EndpointSet::parse(QUrl::toStringList(urls)), .api = api})
+            : session(SessionSettings{{.api = api}, *EndpointSet::parse(QUrl::toStringList(urls))})
         {
             if (!path.isEmpty())
                 observers.setTimelineStore(std::make_unique<TimelineStore>(path));

@@ -26,6 +26,18 @@
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
 
+namespace {
+
+SessionSettings savedSettings(const QUrl &url, const QByteArrayList &prefixes)
+{
+    SessionSettings settings{{.api = Profile::ApiChoice::V3, .prefixes = prefixes},
+                             *EndpointSet::parse({url.toString()})};
+    settings.profile = QUuid::createUuid();
+    return settings;
+}
+
+} // namespace
+
 /// The visits of a saved connection: their file, their judgement on real servers, and their marks.
 class TestVisits : public QObject
 {
@@ -37,11 +49,7 @@ class TestVisits : public QObject
     struct Tab
     {
         Tab(const EtcdServer &server, const QString &path, const QByteArrayList &prefixes = {})
-            : session({.name = {},
-                       .endpoints = *EndpointSet::parse({server.url().toString()}),
-                       .api = Profile::ApiChoice::V3,
-                       .prefixes = prefixes,
-                       .profile = QUuid::createUuid()})
+            : session(savedSettings(server.url(), prefixes))
         {
             observers.setVisitsPath(path);
             connect(&session, &Session::opened, &session, [this] { log = observers.visits(); });
@@ -165,9 +173,8 @@ private slots:
         leave();
 
         // A session without any log. Both stop before the second status poll.
-        Session plain({.name = {},
-                       .endpoints = *EndpointSet::parse({m_server->url().toString()}),
-                       .api = Profile::ApiChoice::V3});
+        Session plain(SessionSettings{{.api = Profile::ApiChoice::V3},
+                                      *EndpointSet::parse({m_server->url().toString()})});
         QByteArrayList without;
         connect(&plain.network(), &NetworkAccess::operationStarted, &plain,
                 [&without](const Operation &operation) { without += operation.method; });

@@ -196,8 +196,9 @@ private slots:
     void thePlaygroundSaysWhyItHasNoLink()
     {
         start();
-        m_run->window->addSession(std::make_unique<Session>(
-            SessionSettings{.name = {}, .endpoints = *EndpointSet::parse({address()}), .isTemporary = true}));
+        SessionSettings settings{{}, *EndpointSet::parse({address()})};
+        settings.isTemporary = true;
+        m_run->window->addSession(std::make_unique<Session>(settings));
         QTRY_VERIFY_WITH_TIMEOUT(!selected().isEmpty(), 10'000);
         QVERIFY(!command()->isEnabled() && command()->statusTip().contains(u"playground"));
     }

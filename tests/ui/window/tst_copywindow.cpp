@@ -464,8 +464,7 @@ private slots:
         SessionView *const live = w->view;
         SnapshotOpening opening(path("monday.db"));
         QVERIFY(QSignalSpy(&opening, &SnapshotOpening::finished).wait(30'000));
-        addTab(std::make_unique<Session>(SessionSettings{.name = u"monday"_s, .endpoints = {}},
-                                         opening.services()));
+        addTab(std::make_unique<Session>(SessionSettings{{.name = u"monday"_s}}, opening.services()));
         QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->compares("1 1 0 1") &&
                 w->has("differencesStage"));
         QVERIFY(w->click("differencesSwap") && w->says("differencesStatus", "read-only") &&

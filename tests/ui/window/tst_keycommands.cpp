@@ -84,8 +84,8 @@ class TestKeyCommands : public QObject
         SnapshotOpening opening(m_files.filePath(u"monday.db"_s));
         if (!QSignalSpy(&opening, &SnapshotOpening::finished).wait(30'000))
             return false;
-        m_driven->view = m_driven->window.addSession(std::make_unique<Session>(
-            SessionSettings{.name = u"monday"_s, .endpoints = {}}, opening.services()));
+        m_driven->view = m_driven->window.addSession(
+            std::make_unique<Session>(SessionSettings{{.name = u"monday"_s}}, opening.services()));
         return true;
     }
 

@@ -318,8 +318,7 @@ private slots:
         openSource();
         SnapshotOpening opening(path("monday.db"));
         QVERIFY(QSignalSpy(&opening, &SnapshotOpening::finished).wait(30'000));
-        addTab(std::make_unique<Session>(SessionSettings{.name = u"monday"_s, .endpoints = {}},
-                                         opening.services()));
+        addTab(std::make_unique<Session>(SessionSettings{{.name = u"monday"_s}}, opening.services()));
         press(Qt::Key_C, {"/a/1"});
         QVERIFY(!w->view->findChild<QAction *>(u"keys.cut"_s)->isEnabled());
         w->window.bringToFront(w->view = m_source);

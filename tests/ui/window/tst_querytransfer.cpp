@@ -70,8 +70,7 @@ class TestQueryTransfer : public QObject, TransferFixture
     {
         SnapshotOpening opening(path("monday.db"));
         QVERIFY(QSignalSpy(&opening, &SnapshotOpening::finished).wait(30'000));
-        addTab(std::make_unique<Session>(SessionSettings{.name = u"monday"_s, .endpoints = {}},
-                                         opening.services()));
+        addTab(std::make_unique<Session>(SessionSettings{{.name = u"monday"_s}}, opening.services()));
     }
 
 private slots:

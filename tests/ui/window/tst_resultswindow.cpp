@@ -411,8 +411,7 @@ private slots:
         server->etcdctl({"snapshot", "save", QFile::encodeName(path("monday.db"))});
         SnapshotOpening opening(path("monday.db"));
         QVERIFY(QSignalSpy(&opening, &SnapshotOpening::finished).wait(30'000));
-        addTab(std::make_unique<Session>(SessionSettings{.name = u"monday"_s, .endpoints = {}},
-                                         opening.services()));
+        addTab(std::make_unique<Session>(SessionSettings{{.name = u"monday"_s}}, opening.services()));
         w->view->workspace("keys")->showItem(ToResults{QueryText{.pattern = {u"port >= 10"_s}}});
         ETCDSCOPE_SOON(column(u"port"_s) == "10 11");
         QVERIFY(!w->has("resultDelete") && !w->has("resultWatch") && !isEnabled("keys.delete"));

@@ -348,8 +348,8 @@ private slots:
         open();
         SnapshotOpening opening(path);
         QVERIFY(QSignalSpy(&opening, &SnapshotOpening::finished).wait(30'000) && !opening.fault());
-        w->view = w->window.addSession(std::make_unique<Session>(
-            SessionSettings{.name = u"a.db"_s, .endpoints = {}}, opening.services()));
+        w->view = w->window.addSession(
+            std::make_unique<Session>(SessionSettings{{.name = u"a.db"_s}}, opening.services()));
         ETCDSCOPE_SOON(w->view->workspace("usage") && w->view->showWorkspace("usage"));
         ETCDSCOPE_SOON(table() && model().report().isExact && selected() == "/app/state/hot");
         QVERIFY(shows(UsageColumn::Deleted) && !shows(UsageColumn::Writes) && !shows(UsageColumn::Trend));
