@@ -69,22 +69,23 @@ public:
     };
     Q_ENUM(State)
 
-    explicit LockClaim(QObject *parent = nullptr)
-        : QObject(parent)
+    LockClaim(QByteArray name, LockOptions options)
+        : m_name(std::move(name))
+        , m_options(std::move(options))
     {
     }
 
-    [[nodiscard]] virtual QByteArray name() const = 0;
-    [[nodiscard]] virtual State state() const = 0;
-    [[nodiscard]] virtual int ahead() const = 0;      ///< how many others are first, while Waiting
-    [[nodiscard]] virtual QByteArray key() const = 0; ///< the claim's own key; empty until it is written
-    [[nodiscard]] virtual QByteArray token() const = 0;
+    [[nodiscard]] QByteArray name() const { return m_name; }
+    [[nodiscard]] State state() const { return m_state; }
+    [[nodiscard]] int ahead() const { return m_ahead; } ///< how many others are first, while Waiting
+    [[nodiscard]] virtual QByteArray key() const = 0;   ///< the claim's own key; empty until it is written
+    [[nodiscard]] QByteArray token() const { return m_options.token; }
     /// In seconds; absent = until released.
-    [[nodiscard]] virtual std::optional<qint64> timeToLive() const = 0;
+    [[nodiscard]] std::optional<qint64> timeToLive() const { return m_options.timeToLive; }
     /// Why the claim has Failed, or the error of the last call, which is being repeated.
-    [[nodiscard]] virtual const std::optional<Error> &error() const = 0;
+    [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
     /// The claim is being released or is giving up, but this is not confirmed yet.
-    [[nodiscard]] virtual bool isReleasing() const = 0;
+    [[nodiscard]] bool isReleasing() const { return m_isReleasing; }
     virtual void renew() = 0;   ///< restores the full time to live now
     virtual void release() = 0; ///< releases the lock, or stops waiting for it
     /// Changes the value of the claim's key while it is Held, as the leader of an election does. Conflict if
@@ -96,6 +97,16 @@ public:
 
 signals:
     void changed(); ///< the result of any function above has changed
+
+protected:
+    [[nodiscard]] bool hasEnded() const { return m_state != State::Waiting && m_state != State::Held; }
+
+    const QByteArray m_name;
+    LockOptions m_options;
+    State m_state = State::Waiting;
+    int m_ahead = 0;
+    std::optional<Error> m_error;
+    bool m_isReleasing = false;
 };
 
 /// Reports when somebody takes, releases or waits for a lock. The caller owns the watch, and destroying it

@@ -34,11 +34,10 @@ bool isRefusal(const Error &error)
 
 V2LockClaim::V2LockClaim(v2::KeysApi keys, std::shared_ptr<V2LockFeed> feed, QByteArray directory,
                          QByteArray name, LockOptions options)
-    : m_keys(std::move(keys))
+    : LockClaim(std::move(name), std::move(options))
+    , m_keys(std::move(keys))
     , m_feed(std::move(feed))
     , m_directory(std::move(directory))
-    , m_name(std::move(name))
-    , m_options(std::move(options))
     , m_lapse(QDeadlineTimer::Forever)
     , m_backoff(firstPause, longestPause)
 {
@@ -332,11 +331,6 @@ void V2LockClaim::end(State state, std::optional<Error> error)
     m_error = std::move(error);
     m_isReleasing = false;
     emit changed();
-}
-
-bool V2LockClaim::hasEnded() const
-{
-    return m_state != State::Waiting && m_state != State::Held;
 }
 
 QDeadlineTimer V2LockClaim::lapseFromNow() const

@@ -33,14 +33,7 @@ public:
     V2LockClaim(v2::KeysApi keys, std::shared_ptr<V2LockFeed> feed, QByteArray directory, QByteArray name,
                 LockOptions options);
 
-    [[nodiscard]] QByteArray name() const override { return m_name; }
-    [[nodiscard]] State state() const override { return m_state; }
-    [[nodiscard]] int ahead() const override { return m_ahead; }
     [[nodiscard]] QByteArray key() const override { return m_key; }
-    [[nodiscard]] QByteArray token() const override { return m_options.token; }
-    [[nodiscard]] std::optional<qint64> timeToLive() const override { return m_options.timeToLive; }
-    [[nodiscard]] const std::optional<Error> &error() const override { return m_error; }
-    [[nodiscard]] bool isReleasing() const override { return m_isReleasing; }
     void renew() override;
     void release() override;
 
@@ -63,21 +56,14 @@ private:
     void meet(const Error &error);
     void later(const std::function<void()> &step);
     void end(State state, std::optional<Error> error = std::nullopt);
-    [[nodiscard]] bool hasEnded() const;
     [[nodiscard]] QDeadlineTimer lapseFromNow() const;
 
     const v2::KeysApi m_keys;
     std::shared_ptr<V2LockFeed> m_feed;
     const QByteArray m_directory;
-    const QByteArray m_name;
-    LockOptions m_options;
-    State m_state = State::Waiting;
-    int m_ahead = 0;
     std::shared_ptr<CallPermit> m_permit; // to renew and release while read-only; null when not needed
     QByteArray m_key;
-    std::optional<Error> m_error;
     std::optional<Error> m_writeError; // of a write whose outcome is unknown
-    bool m_isReleasing = false;
     bool m_wasSent = false;
     bool m_isOutOfPatience = false;
     bool m_looksAgain = false; // something changed while it was looking

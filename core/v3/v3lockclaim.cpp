@@ -21,10 +21,9 @@ constexpr int lookWithoutWatch = 400;
 } // namespace
 
 V3LockClaim::V3LockClaim(V3Leases &leases, LockRecipe recipe, QByteArray name, LockOptions options)
-    : m_leases(leases)
+    : LockClaim(std::move(name), std::move(options))
+    , m_leases(leases)
     , m_recipe(recipe)
-    , m_name(std::move(name))
-    , m_options(std::move(options))
     , m_permit(leases.channel().permit())
     , m_begun(steadyNow())
 {
@@ -130,7 +129,7 @@ Call<V3LockClaim::Sighting> V3LockClaim::read() const
 
 void V3LockClaim::look()
 {
-    if (!isActive() || m_isReleasing || m_lease == 0 || m_writing.isActive())
+    if (hasEnded() || m_isReleasing || m_lease == 0 || m_writing.isActive())
         return;
     m_again.stop();
     m_watch.reset(); // the next watch begins where this read ends
@@ -244,7 +243,7 @@ Call<Position> V3LockClaim::proclaim(const QByteArray &value)
 
 void V3LockClaim::release()
 {
-    if (!isActive() || m_isReleasing)
+    if (hasEnded() || m_isReleasing)
         return;
     m_isReleasing = true;
     m_tick.stop();

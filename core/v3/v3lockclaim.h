@@ -30,14 +30,7 @@ public:
     /// `leases` is borrowed.
     V3LockClaim(V3Leases &leases, LockRecipe recipe, QByteArray name, LockOptions options);
 
-    [[nodiscard]] QByteArray name() const override { return m_name; }
-    [[nodiscard]] State state() const override { return m_state; }
-    [[nodiscard]] int ahead() const override { return m_ahead; }
     [[nodiscard]] QByteArray key() const override { return m_created != 0 ? m_key : QByteArray(); }
-    [[nodiscard]] QByteArray token() const override { return m_options.token; }
-    [[nodiscard]] std::optional<qint64> timeToLive() const override { return m_options.timeToLive; }
-    [[nodiscard]] const std::optional<Error> &error() const override { return m_error; }
-    [[nodiscard]] bool isReleasing() const override { return m_isReleasing; }
     void renew() override;
     void release() override;
     [[nodiscard]] Call<Position> proclaim(const QByteArray &value) override;
@@ -65,23 +58,16 @@ private:
     [[nodiscard]] Call<qint64> revokeLease() const;
     void meet(const std::optional<Error> &error);
     void end(State state, std::optional<Error> error = std::nullopt);
-    [[nodiscard]] bool isActive() const { return m_state == State::Waiting || m_state == State::Held; }
     [[nodiscard]] bool isConfirmed() const;
     [[nodiscard]] Call<TransactionResult> commit(const Transaction &transaction) const;
 
     V3Leases &m_leases;
     const LockRecipe m_recipe;
-    const QByteArray m_name;
-    LockOptions m_options;
     const std::shared_ptr<CallPermit> m_permit; // null if the session was read-only from the start
     const qint64 m_begun;                       // as steadyNow()
-    State m_state = State::Waiting;
-    int m_ahead = 0;
     qint64 m_lease = 0;
     QByteArray m_key;
     qint64 m_created = 0; // create revision of m_key; 0 = the key is not known to be ours
-    std::optional<Error> m_error;
-    bool m_isReleasing = false;
     bool m_isOutOfPatience = false;
     std::unique_ptr<V3KeepAlive> m_keepAlive;
     std::unique_ptr<ChangeStream> m_watch;

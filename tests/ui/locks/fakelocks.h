@@ -16,8 +16,8 @@ class FakeClaim final : public LockClaim
 
 public:
     FakeClaim(QByteArray name, LockOptions options)
-        : options(std::move(options))
-        , m_name(std::move(name))
+        : LockClaim(std::move(name), options)
+        , options(std::move(options))
     {
     }
 
@@ -31,14 +31,7 @@ public:
         emit changed();
     }
 
-    [[nodiscard]] QByteArray name() const override { return m_name; }
-    [[nodiscard]] State state() const override { return m_state; }
-    [[nodiscard]] int ahead() const override { return m_ahead; }
     [[nodiscard]] QByteArray key() const override { return m_key; }
-    [[nodiscard]] QByteArray token() const override { return options.token; }
-    [[nodiscard]] std::optional<qint64> timeToLive() const override { return options.timeToLive; }
-    [[nodiscard]] const std::optional<Error> &error() const override { return m_error; }
-    [[nodiscard]] bool isReleasing() const override { return m_isReleasing; }
     void renew() override { ++renewals; }
     void release() override
     {
@@ -50,12 +43,7 @@ public:
     int renewals = 0;
 
 private:
-    const QByteArray m_name;
-    State m_state = State::Waiting;
-    int m_ahead = 0;
     QByteArray m_key;
-    std::optional<Error> m_error;
-    bool m_isReleasing = false;
 };
 
 class FakeWatch final : public LockWatch
