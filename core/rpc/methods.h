@@ -5,10 +5,8 @@
 
 #include "rpc.pb.h"
 
-#include <array>
-
 /// The remote procedures of etcd's main services up to version 3.7. A server that lacks one answers with
-/// Unsupported.
+/// Unsupported. Add a new one to tests/support/allmethods.h too.
 namespace etcdscope::methods {
 
 namespace detail {
@@ -115,49 +113,5 @@ inline const Method roleGrantPermission{"etcdserverpb.Auth/RoleGrantPermission",
                                         detail::instance<etcdserverpb::AuthRoleGrantPermissionResponse>};
 inline const Method roleRevokePermission{"etcdserverpb.Auth/RoleRevokePermission", "/auth/role/revoke", true,
                                          detail::instance<etcdserverpb::AuthRoleRevokePermissionResponse>};
-
-/// All methods above, in the same order.
-inline const std::array all{&range,
-                            &put,
-                            &deleteRange,
-                            &txn,
-                            &compact,
-                            &rangeStream,
-                            &watch,
-                            &leaseGrant,
-                            &leaseRevoke,
-                            &leaseKeepAlive,
-                            &leaseTimeToLive,
-                            &leaseLeases,
-                            &memberAdd,
-                            &memberRemove,
-                            &memberUpdate,
-                            &memberList,
-                            &memberPromote,
-                            &alarm,
-                            &status,
-                            &defragment,
-                            &hash,
-                            &hashKv,
-                            &snapshot,
-                            &moveLeader,
-                            &downgrade,
-                            &authEnable,
-                            &authDisable,
-                            &authStatus,
-                            &authenticate,
-                            &userAdd,
-                            &userGet,
-                            &userList,
-                            &userDelete,
-                            &userChangePassword,
-                            &userGrantRole,
-                            &userRevokeRole,
-                            &roleAdd,
-                            &roleGet,
-                            &roleList,
-                            &roleDelete,
-                            &roleGrantPermission,
-                            &roleRevokePermission};
 
 } // namespace etcdscope::methods

@@ -52,6 +52,7 @@ endif()
 etcdscope_room(
   testdoubles
   SOURCES
+  allmethods.h
   fakechannel.cpp
   fakechannel.h
   scriptedkeystore.cpp

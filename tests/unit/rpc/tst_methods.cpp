@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/rpc/methods.h"
+#include "tests/support/allmethods.h"
 #include "tests/support/testclass.h"
 
 #include <QSet>

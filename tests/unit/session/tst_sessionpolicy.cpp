@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/rpc/methods.h"
 #include "core/session/session.h"
+#include "tests/support/allmethods.h"
 #include "tests/support/testclass.h"
 
 #include <QNetworkReply>
