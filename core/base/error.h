@@ -126,6 +126,13 @@ struct Error
 
 [[nodiscard]] const char *toString(ErrorKind kind);
 
+/// The error of a step before a request, such as a read before a write, as the error of that request.
+[[nodiscard]] inline Error notSent(Error ofEarlierStep)
+{
+    ofEarlierStep.fate = RequestFate::NotSent;
+    return ofEarlierStep;
+}
+
 } // namespace etcdscope
 
 Q_DECLARE_METATYPE(etcdscope::Error)

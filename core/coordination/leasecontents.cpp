@@ -108,11 +108,8 @@ Call<qint64> revokeAsSeen(LeaseBoard &board, KeySpace &keys, const LeaseContents
         std::move(reading), &board,
         [&board, &keys, seenKeys = seen.keys,
          expectsUndo = !seen.valueError](const Result<LeaseContents> &now) {
-            if (!now || (expectsUndo && now->valueError)) {
-                Error error = now ? *now->valueError : now.error();
-                error.fate = RequestFate::NotSent; // the revocation was not
-                return answered<qint64>(error);
-            }
+            if (!now || (expectsUndo && now->valueError))
+                return answered<qint64>(notSent(now ? *now->valueError : now.error()));
             if (!std::ranges::includes(seenKeys, now->keys))
                 return answered<qint64>(Error{.kind = ErrorKind::Conflict,
                                               .detail = QStringLiteral("the lease has further keys")});

@@ -209,8 +209,7 @@ bool ClusterStream::mayGoElsewhere(const Error &error)
 /// Without having been sent.
 void ClusterStream::endLater(const Error &error)
 {
-    m_end = error;
-    m_end->fate = RequestFate::NotSent;
+    m_end = notSent(error);
     m_later.start(0);
 }
 

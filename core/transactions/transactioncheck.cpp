@@ -98,9 +98,7 @@ Call<void> checkTransaction(KeyStore &store, WriteGuard &guard, const Transactio
     return chained<void>(inSequence(&store, reads), &store, [&store, examiner](const Result<void> &read) {
         if (read)
             return examiner->sampleFoldersAndConfirm(store, {});
-        Error error = read.error();
-        error.fate = RequestFate::NotSent; // the failed request was our read; the transaction was not sent
-        return answered<void>(error);
+        return answered<void>(notSent(read.error()));
     });
 }
 

@@ -29,12 +29,6 @@ QStringList textsOf(const QJsonValue &value)
     return texts;
 }
 
-Error notSent(Error ofRead)
-{
-    ofRead.fate = RequestFate::NotSent;
-    return ofRead;
-}
-
 QObject *lastingContext()
 {
     return QCoreApplication::instance();

@@ -14,9 +14,6 @@ namespace etcdscope::v2 {
 /// Converts a JSON list of texts. etcd writes `null` for an empty list.
 [[nodiscard]] QStringList textsOf(const QJsonValue &value);
 
-/// The error of a read that precedes a write, as the error of that write: it was not sent.
-[[nodiscard]] Error notSent(Error ofRead);
-
 /// The context for chained() and onWorker(). It cannot be the client, which answers its calls after its end.
 [[nodiscard]] QObject *lastingContext();
 

@@ -57,8 +57,8 @@ void Delivery::prepare()
         m_step = m_client.m_prepare();
     if (!m_step.isActive())
         return begin();
-    m_step.then(this,
-                [this](const Result<void> &prepared) { prepared ? begin() : endUnsent(prepared.error()); });
+    m_step.then(
+        this, [this](const Result<void> &prepared) { prepared ? begin() : end(notSent(prepared.error())); });
 }
 
 void Delivery::begin()
@@ -76,15 +76,15 @@ void Delivery::awaitChoice()
     m_waiting = connect(&m_client, &Client::chosen, this, [this](const std::optional<Error> &error) {
         disconnect(m_waiting);
         if (error)
-            endUnsent(*error);
+            end(notSent(*error));
         else
             attempt();
     });
     if (!m_deadline.isForever()) {
         QTimer::singleShot(int(m_deadline.remainingTime()), this, [this] {
             if (disconnect(m_waiting))
-                endUnsent({.kind = ErrorKind::Timeout,
-                           .detail = QStringLiteral("no endpoint answered within the time given")});
+                end(Error{.kind = ErrorKind::Timeout,
+                          .detail = QStringLiteral("no endpoint answered within the time given")});
         });
     }
     m_client.choose();
@@ -169,12 +169,6 @@ bool Delivery::mayGoElsewhere(const Error &error) const
         m_attempts >= endpoints.size() || endpoints.current() == m_endpoint)
         return false;
     return m_request.verb == Request::Verb::Get || error.fate == RequestFate::NotSent;
-}
-
-void Delivery::endUnsent(Error error)
-{
-    error.fate = RequestFate::NotSent;
-    end(error);
 }
 
 void Delivery::end(const Result<Response> &response)

@@ -30,7 +30,6 @@ private:
     void awaitIndex(const Response &stale);
     void attemptFailed(const Error &cause);
     [[nodiscard]] bool mayGoElsewhere(const Error &error) const;
-    void endUnsent(Error error);
     void end(const Result<Response> &response);
 
     Client &m_client;

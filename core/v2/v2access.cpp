@@ -132,7 +132,7 @@ Call<void> V2Access::addUser(const QString &name, const QString &password)
 {
     const auto add = [client = m_client, name, password](const Result<QJsonObject> &users) {
         if (!users)
-            return answered<void>(v2::notSent(users.error()));
+            return answered<void>(notSent(users.error()));
         Accounts known;
         takeListed(known, *users);
         if (!known.users.contains(name.toUtf8()))

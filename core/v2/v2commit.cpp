@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/v2commit.h"
 
-#include "core/v2/answers.h"
 #include "core/v2/v2conditions.h"
 #include "core/v2/v2entries.h"
 
@@ -75,7 +74,7 @@ void V2Commit::askVersion()
     m_version = v2::ServerApi(m_keys.sharedClient()).version();
     m_version.then(this, [this](const Result<v2::ServerVersion> &version) {
         if (!version) {
-            finish(v2::notSent(version.error()));
+            finish(notSent(version.error()));
         } else if (!version->isAtLeast(2, 3)) {
             finish(Error{
                 .kind = ErrorKind::Unsupported,
@@ -148,7 +147,7 @@ void V2Commit::read()
 void V2Commit::wasRead(const Result<v2::KeysAnswer> &answer)
 {
     if (!answer) {
-        finish(v2::notSent(answer.error()));
+        finish(notSent(answer.error()));
         return;
     }
     std::optional<Entry> entry;

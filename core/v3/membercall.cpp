@@ -32,11 +32,8 @@ Call<CallOptions> tryConnection(Channel &channel, quint64 memberId, CallOptions 
             [seen](const StatusResponse &status) { seen->insert(status.header().member_id()); });
     };
     const auto judge = [&channel, memberId, options, seen, attempt](const Result<void> &asked) {
-        if (!asked) {
-            Error error = asked.error();
-            error.fate = RequestFate::NotSent; // the caller's actual request was not sent
-            return answered<CallOptions>(error);
-        }
+        if (!asked)
+            return answered<CallOptions>(notSent(asked.error()));
         if (*seen == QSet{memberId})
             return answered<CallOptions>(options);
         if (seen->size() > 1 || attempt == maxConnections)

@@ -19,13 +19,6 @@ Error unsupportedBefore(const QVersionNumber &minimum)
             .detail = QStringLiteral("this request needs etcd %1 or later").arg(minimum.toString())};
 }
 
-/// Marks the error of a preparatory read as NotSent, because the write itself has not been sent.
-Error beforeSending(Error error)
-{
-    error.fate = RequestFate::NotSent;
-    return error;
-}
-
 bool keepsValueOrLease(const Step &step)
 {
     const auto *const put = std::get_if<PutStep>(&step);
@@ -93,7 +86,7 @@ Call<TransactionResult> readAndWriteBack(const Transaction &transaction, const S
     const bool mayWrite = reading.mutates();
     return chained<TransactionResult>(send(reading), context, [=](const Answer &read) {
         if (!read && !mayWrite)
-            return answered<TransactionResult>(beforeSending(read.error()));
+            return answered<TransactionResult>(notSent(read.error()));
         if (!read || !read->succeeded)
             return answered(read);
         std::vector<Entry> entries;
@@ -147,7 +140,7 @@ Call<QVersionNumber> probeVersion(Channel &channel)
                 (answer.error().kind == ErrorKind::PermissionDenied && answer.error().grpcCode >= 0))
                 return QVersionNumber(3, 3);
             if (answer.error().mayPass() || answer.error().kind == ErrorKind::Unauthenticated)
-                return beforeSending(answer.error());
+                return notSent(answer.error());
             return QVersionNumber(3, 0);
         });
 }
@@ -160,7 +153,7 @@ Call<void> sendIfSupported(Channel &channel, const QVersionNumber &minimum,
     return chained<void>(
         askStatus(channel), &channel, [minimum, send](const Result<etcdserverpb::StatusResponse> &status) {
             if (!status)
-                return answered<void>(beforeSending(status.error()));
+                return answered<void>(notSent(status.error()));
             const auto version = QVersionNumber::fromString(QString::fromStdString(status->version()));
             return version >= minimum ? send() : answered<void>(unsupportedBefore(minimum));
         });

@@ -42,11 +42,8 @@ V3LockClaim::V3LockClaim(V3Leases &leases, LockRecipe recipe, QByteArray name, L
 
 void V3LockClaim::granted(const Result<LeaseState> &lease)
 {
-    if (!lease) {
-        Error error = lease.error();
-        error.fate = RequestFate::NotSent; // whatever became of the lease, there is no key
-        return end(State::Failed, error);
-    }
+    if (!lease) // whatever became of the lease, there is no key
+        return end(State::Failed, notSent(lease.error()));
     m_lease = lease->id;
     m_options.timeToLive = lease->granted;
     m_key = m_recipe == LockRecipe::Etcd ? etcdLockKey(m_name, m_lease)

@@ -37,13 +37,6 @@ WriteEffects::Expiry expiryOf(const Write &write)
     return expires && write.changesExpiry() ? Removed : Same;
 }
 
-/// Used if a read before the write fails: marks the error to say that the write was never sent.
-Error markedNotSent(Error error)
-{
-    error.fate = RequestFate::NotSent;
-    return error;
-}
-
 /// Returns "/registry/" for "/registry/pods/".
 QByteArray prefixOf(const QByteArray &resourceFolder)
 {
@@ -164,7 +157,7 @@ private:
             });
         m_step.then(this, [this](const Result<void> &read) {
             if (!read)
-                return end(markedNotSent(read.error()));
+                return end(notSent(read.error()));
             m_step = m_examiner.sampleFoldersAndConfirm(m_store, m_known);
             m_step.then(this, [this](const Result<void> &confirmed) { end(confirmed); });
         });
@@ -256,7 +249,7 @@ Call<void> WriteExaminer::sampleFoldersAndConfirm(KeyStore &store, const WriteGu
     return chained<void>(readSteps(store, std::move(steps)), &m_guard,
                          [known, examined = *this](const Result<std::vector<Entry>> &neighbours) {
                              if (!neighbours)
-                                 return answered<void>(markedNotSent(neighbours.error()));
+                                 return answered<void>(notSent(neighbours.error()));
                              WriteExaminer all = examined;
                              std::set<QByteArray> owned; // folders and prefixes that hold Kubernetes objects
                              for (const Entry &entry : *neighbours) {
