@@ -197,7 +197,7 @@ Call<std::vector<Alarm>> fetchAlarms(Session &session, const QUrl &endpoint)
         return url;
     };
     const auto proveHarmless = [&session, urlOf](const Result<QByteArray> &text) {
-        const v2::ServerVersion version = v2::ServerApi::versionOf(text ? *text : QByteArray());
+        const v2::ServerVersion version = v2::versionOf(text ? *text : QByteArray());
         if (QVersionNumber::fromString(version.cluster) >= QVersionNumber(3, 6))
             return answered(text);
         if (!version.isAtLeast(3, 5) || version.isAtLeast(3, 6) || session.linkOf(Api::V2))

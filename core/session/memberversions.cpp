@@ -108,7 +108,7 @@ Call<QVersionNumber> MemberVersions::requestVersion(const QUrl &endpoint)
     return m_client.send(request).transform([](const Result<v2::Response> &answer) -> Result<QVersionNumber> {
         if (!answer)
             return answer.error();
-        return QVersionNumber::fromString(v2::ServerApi::versionOf(answer->body).server);
+        return QVersionNumber::fromString(v2::versionOf(answer->body).server);
     });
 }
 

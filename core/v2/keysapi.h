@@ -126,7 +126,6 @@ public:
     [[nodiscard]] static QString keyProblem(QByteArrayView key);
 
     [[nodiscard]] Client &client() const { return *m_client; }
-    [[nodiscard]] const std::shared_ptr<Client> &sharedClient() const { return m_client; }
 
 private:
     std::shared_ptr<Client> m_client;

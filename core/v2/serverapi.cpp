@@ -14,9 +14,9 @@ bool ServerVersion::isAtLeast(int major, int minor) const
     return !number.isNull() && number >= QVersionNumber(major, minor);
 }
 
-Call<ServerVersion> ServerApi::version(const QUrl &endpoint) const
+Call<ServerVersion> askVersion(Client &client)
 {
-    return m_client->send({.path = "/version", .isBelowVersion = false, .endpoint = endpoint})
+    return client.send({.path = "/version", .isBelowVersion = false})
         .transform([](const Result<Response> &response) -> Result<ServerVersion> {
             if (!response)
                 return response.error();
@@ -24,7 +24,7 @@ Call<ServerVersion> ServerApi::version(const QUrl &endpoint) const
         });
 }
 
-ServerVersion ServerApi::versionOf(const QByteArray &body)
+ServerVersion versionOf(const QByteArray &body)
 {
     const QJsonDocument document = QJsonDocument::fromJson(body);
     if (!document.isObject()) { // "etcd 0.4.9"

@@ -3,8 +3,6 @@
 
 #include "core/v2/client.h"
 
-#include <memory>
-
 namespace etcdscope::v2 {
 
 struct ServerVersion
@@ -16,23 +14,10 @@ struct ServerVersion
     [[nodiscard]] bool isAtLeast(int major, int minor) const;
 };
 
-/// What a member tells anybody about itself, outside the API: /version.
-class ServerApi final
-{
-public:
-    explicit ServerApi(std::shared_ptr<Client> client)
-        : m_client(std::move(client))
-    {
-    }
+/// Parses the body of /version. Servers before 2.2 answer with plain text.
+[[nodiscard]] ServerVersion versionOf(const QByteArray &body);
 
-    /// Asks the member at `endpoint`; empty = the endpoint in use.
-    [[nodiscard]] Call<ServerVersion> version(const QUrl &endpoint = {}) const;
-
-    /// Parses the body of /version. Servers before 2.2 answer with plain text.
-    [[nodiscard]] static ServerVersion versionOf(const QByteArray &body);
-
-private:
-    std::shared_ptr<Client> m_client;
-};
+/// Asks the member in use for /version, which is outside the API and needs no login.
+[[nodiscard]] Call<ServerVersion> askVersion(Client &client);
 
 } // namespace etcdscope::v2

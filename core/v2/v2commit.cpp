@@ -71,7 +71,7 @@ void V2Commit::begin()
 /// To a server before 2.3 "refresh" says nothing: the same request would empty the value.
 void V2Commit::askVersion()
 {
-    m_version = v2::ServerApi(m_keys.sharedClient()).version();
+    m_version = v2::askVersion(m_keys.client());
     m_version.then(this, [this](const Result<v2::ServerVersion> &version) {
         if (!version) {
             finish(notSent(version.error()));

@@ -62,8 +62,7 @@ void TestV2Admin::init()
 
 void TestV2Admin::serverVersion()
 {
-    const v2::ServerApi api(m_fixture->client);
-    const auto version = V2ClientFixture::wait(api.version());
+    const auto version = V2ClientFixture::wait(v2::askVersion(*m_fixture->client));
     V2_VERIFY_OK(version);
     QVERIFY(version->isAtLeast(3, 0));
     QVERIFY(!version->isAtLeast(99, 0));
@@ -256,7 +255,7 @@ void TestV2Admin::apiSwitchedOff()
     const auto answer = V2ClientFixture::wait(fixture.keys->get("/"));
     QCOMPARE(answer.error().kind, ErrorKind::Unsupported);
     QCOMPARE(answer.error().httpStatus, 404);
-    V2_VERIFY_OK(V2ClientFixture::wait(v2::ServerApi(fixture.client).version()));
+    V2_VERIFY_OK(V2ClientFixture::wait(v2::askVersion(*fixture.client)));
 }
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestV2Admin, QCoreApplication)

@@ -231,7 +231,7 @@ void TestV2Keys::directories()
     V2_VERIFY_OK(set("/d/k", {.value = "v"}));
     // A time to live of the directory, and none again.
     const auto timed = set("/d", {.previousExists = true, .timeToLive = 500, .isDirectory = true});
-    const auto version = V2ClientFixture::wait(v2::ServerApi(m_fixture->client).version());
+    const auto version = V2ClientFixture::wait(v2::askVersion(*m_fixture->client));
     V2_VERIFY_OK(version);
     if (version->isAtLeast(3, 5)) {
         QVERIFY(!timed.ok());

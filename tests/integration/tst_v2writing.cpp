@@ -244,7 +244,7 @@ void TestV2Writing::directoriesComeAndLive()
     QVERIFY(made->timeToLive);
     QCOMPARE(wait(written(*m_writer, Write::makeDirectory("/dir/")))->kind, Kind::Conflict);
     const auto timed = wait(written(*m_writer, Write::setTimeToLive(*made, TimeToLive::none())));
-    const auto version = wait(v2::ServerApi(m_client).version());
+    const auto version = wait(v2::askVersion(*m_client));
     QVERIFY(timed && version);
     const bool isRefused = version->isAtLeast(3, 5);
     QCOMPARE(timed->kind, isRefused ? Kind::Failed : Kind::Done);

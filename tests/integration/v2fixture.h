@@ -66,7 +66,7 @@ public:
     /// etcd 3.5 refuses to change the time to live of a directory.
     [[nodiscard]] bool canTimeDirectories()
     {
-        const auto version = wait(v2::ServerApi(m_client).version());
+        const auto version = wait(v2::askVersion(*m_client));
         return version && *version && !(*version)->isAtLeast(3, 5);
     }
 

@@ -79,7 +79,7 @@ void TestV2Answers::versions_data()
 void TestV2Answers::versions()
 {
     QFETCH(QByteArray, body);
-    const v2::ServerVersion version = v2::ServerApi::versionOf(body);
+    const v2::ServerVersion version = v2::versionOf(body);
     QTEST(version.server, "server");
     QTEST(version.isAtLeast(2, 3), "canRefresh");
     QVERIFY(version.cluster != QLatin1String("not_decided"));
