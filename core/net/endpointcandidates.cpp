@@ -8,33 +8,23 @@
 
 namespace etcdscope {
 
-QStringList endpointCandidatesOfV2(const QStringList &texts)
+QList<QUrl> olderEndpoints(const QStringList &texts)
 {
     static const QRegularExpression withPort(QStringLiteral(":[0-9]+/?$"));
     constexpr int OlderPort = 4001;
-    QStringList typed;
-    QStringList older;
-    for (const QString &text : texts) {
-        const QStringList parts = text.split(QLatin1Char(','));
-        for (const QString &part : parts) {
-            const QString endpoint = part.trimmed();
-            typed << endpoint;
-            const auto url = EndpointSet::parseOne(endpoint);
-            if (!url || isSocket(*url) || withPort.match(endpoint).hasMatch())
-                continue;
-            QUrl other = *url;
-            other.setPort(OlderPort);
-            older << other.toString();
-        }
+    Result<EndpointSet> known = EndpointSet::parse(texts);
+    if (!known)
+        return {};
+    QList<QUrl> older;
+    for (const QString &text : texts.join(u',').split(u',')) {
+        QUrl url = *EndpointSet::parseOne(text);
+        if (isSocket(url) || text.trimmed().contains(withPort))
+            continue;
+        url.setPort(OlderPort);
+        if (known->add(url))
+            older << url;
     }
-    return typed + older;
-}
-
-QList<QUrl> olderEndpoints(const QStringList &texts)
-{
-    const auto typed = EndpointSet::parse(texts);
-    const auto all = EndpointSet::parse(endpointCandidatesOfV2(texts));
-    return typed && all ? all->urls().mid(typed->size()) : QList<QUrl>();
+    return older;
 }
 
 } // namespace etcdscope

@@ -356,20 +356,20 @@ void TestSrvLookup::olderPortIsTriedBehind_data()
 {
     QTest::addColumn<QStringList>("typed");
     QTest::addColumn<QStringList>("candidates");
-    QTest::newRow("host") << list("a") << list("a http://a:4001");
-    QTest::newRow("port") << list("a:2379") << list("a:2379");
-    QTest::newRow("scheme") << list("https://a/ http://b:1/")
-                            << list("https://a/ http://b:1/ https://a:4001");
-    QTest::newRow("list") << list("a,b:1,c") << list("a b:1 c http://a:4001 http://c:4001");
-    QTest::newRow("IPv6") << list("[::1] [::1]:1") << list("[::1] [::1]:1 http://[::1]:4001");
-    QTest::newRow("no endpoint") << list("ftp://x") << list("ftp://x");
+    QTest::newRow("host") << list("a") << list("http://a:4001");
+    QTest::newRow("port") << list("a:2379") << QStringList();
+    QTest::newRow("scheme") << list("https://a/ https://b:1/") << list("https://a:4001");
+    QTest::newRow("list") << list("a,b:1,c") << list("http://a:4001 http://c:4001");
+    QTest::newRow("typed already") << list("a a:4001") << QStringList();
+    QTest::newRow("IPv6") << list("[::1] [::1]:1") << list("http://[::1]:4001");
+    QTest::newRow("no endpoint") << list("a ftp://x") << QStringList();
 }
 
 void TestSrvLookup::olderPortIsTriedBehind()
 {
     QFETCH(QStringList, typed);
     QFETCH(QStringList, candidates);
-    QCOMPARE(endpointCandidatesOfV2(typed), candidates);
+    QCOMPARE(QUrl::toStringList(olderEndpoints(typed)), candidates);
 }
 
 ETCDSCOPE_TEST_MAIN(TestSrvLookup, QCoreApplication)
