@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rpc/gatewaystream.h"
 
+#include "core/base/onworker.h"
 #include "core/net/networkaccess.h"
 #include "core/net/transporterror.h"
 #include "core/rpc/gatewayjson.h"
@@ -11,8 +12,6 @@
 #include <QElapsedTimer>
 #include <QNetworkReply>
 #include <QNetworkRequest>
-#include <QPromise>
-#include <QThreadPool>
 
 #include <utility>
 
@@ -57,7 +56,6 @@ GatewayStream::GatewayStream(NetworkAccess &network, const QNetworkRequest &requ
     connect(m_reply, &QNetworkReply::requestSent, m_reply,
             [reply = m_reply.data()] { reply->setReadBufferSize(readBuffer); });
     connect(&m_continue, &QTimer::timeout, this, &GatewayStream::takeTurn);
-    connect(&m_conversion, &QFutureWatcherBase::finished, this, &GatewayStream::conversionFinished);
     connect(m_reply, &QNetworkReply::readyRead, this, &GatewayStream::takeTurn);
     connect(m_reply, &QNetworkReply::finished, this, &GatewayStream::replyFinished);
 }
@@ -84,11 +82,11 @@ void GatewayStream::replyFinished()
 
 void GatewayStream::takeTurn()
 {
-    if (!m_reply || m_converting || !readInput())
+    if (!m_reply || m_conversion.isActive() || !readInput())
         return;
     if (isLineByLine() && httpStatus(*m_reply) == 200 && !takeLines())
         return;
-    if (!m_replyFinished || m_converting || m_continue.isActive())
+    if (!m_replyFinished || m_conversion.isActive() || m_continue.isActive())
         return;
     const bool somethingWaits = m_input.size() > m_lineStart || m_reply->bytesAvailable() > 0;
     if (!m_paused || !somethingWaits)
@@ -134,7 +132,7 @@ bool GatewayStream::takeLines()
 {
     QElapsedTimer turn;
     turn.start();
-    while (!m_paused && !m_converting) {
+    while (!m_paused && !m_conversion.isActive()) {
         if (turn.nsecsElapsed() > longestTurn) {
             m_continue.start(0);
             break;
@@ -210,7 +208,7 @@ void GatewayStream::takeRest()
             if (!takeLine(rest))
                 return;
         }
-        if (m_converting || !announce())
+        if (m_conversion.isActive() || !announce())
             return;
     }
     end(std::nullopt);
@@ -220,14 +218,12 @@ bool GatewayStream::convert(const QByteArray &json)
 {
     if (json.size() <= convertedAtOnce)
         return handOver(converted(m_method, json));
-    m_converting = true;
-    const auto promise = std::make_shared<QPromise<Converted>>();
-    promise->start();
-    m_conversion.setFuture(promise->future());
-    QThreadPool::globalInstance()->start([promise, json, &method = m_method] {
-        promise->addResult(converted(method, json));
-        promise->finish();
-    });
+    m_conversion = onWorker(
+        this, [json, &method = m_method] { return converted(method, json); },
+        [this](const Converted &result) {
+            if (m_reply && handOver(result) && announce())
+                takeTurn();
+        });
     return true;
 }
 
@@ -280,13 +276,6 @@ bool GatewayStream::handOver(const Converted &converted)
     if (problem)
         return end(Error{.kind = ErrorKind::Protocol, .fate = RequestFate::MaybeSent, .detail = *problem});
     return true;
-}
-
-void GatewayStream::conversionFinished()
-{
-    m_converting = false;
-    if (m_reply && handOver(m_conversion.result()) && announce())
-        takeTurn();
 }
 
 bool GatewayStream::end(const std::optional<Error> &error)

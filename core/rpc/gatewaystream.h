@@ -3,8 +3,6 @@
 
 #include "core/rpc/replystream.h"
 
-#include <QFutureWatcher>
-
 class QNetworkRequest;
 
 namespace etcdscope {
@@ -41,7 +39,6 @@ private:
     void takeTurn();
     [[nodiscard]] std::optional<QByteArray> nextLine();
     void takeRest();
-    void conversionFinished();
 
     // These return false once the call has ended. `this` may be deleted by then.
     [[nodiscard]] bool readInput();
@@ -65,8 +62,7 @@ private:
     qint64 m_received = 0;
     qsizetype m_lineStart = 0; ///< in m_input: where the current line begins
     qsizetype m_searched = 0;  ///< in m_input: the current line does not end before this offset
-    QFutureWatcher<Converted> m_conversion;
-    bool m_converting = false;
+    Call<void> m_conversion;
     bool m_handed = false;    ///< the sink has got something since the last received()
     bool m_restTaken = false; ///< the bytes after the last line end were taken; for a unary call, all bytes
 };
