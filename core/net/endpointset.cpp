@@ -102,10 +102,7 @@ Result<EndpointSet> EndpointSet::parse(const QStringList &texts)
             const Result<QUrl> url = parseOne(part);
             if (!url)
                 return url.error();
-            const bool known = std::any_of(set.m_entries.begin(), set.m_entries.end(),
-                                           [&](const Entry &entry) { return entry.url == *url; });
-            if (!known)
-                set.m_entries.push_back({*url});
+            set.add(*url);
         }
     }
     if (set.m_entries.empty())

@@ -16,25 +16,11 @@ namespace {
 
 namespace json = google::protobuf::util;
 
-bool isSpace(char c)
-{
-    return c == ' ' || c == '\t' || c == '\n' || c == '\r';
-}
-
-QByteArrayView trimmed(QByteArrayView bytes)
-{
-    while (!bytes.isEmpty() && isSpace(bytes.front()))
-        bytes = bytes.sliced(1);
-    while (!bytes.isEmpty() && isSpace(bytes.back()))
-        bytes.chop(1);
-    return bytes;
-}
-
 bool take(QByteArrayView &bytes, QByteArrayView expected)
 {
     if (!bytes.startsWith(expected))
         return false;
-    bytes = trimmed(bytes.sliced(expected.size()));
+    bytes = bytes.sliced(expected.size()).trimmed();
     return true;
 }
 
@@ -53,7 +39,7 @@ std::optional<QByteArray> gatewayJson(const google::protobuf::Message &message)
 std::optional<QByteArray> wireFromGatewayJson(const Method &method, QByteArrayView text)
 {
     // libprotobuf takes nothing at all for an empty message.
-    if (!trimmed(text).startsWith('{'))
+    if (!text.trimmed().startsWith('{'))
         return std::nullopt;
     // Each object becomes some hundred bytes of message. Those that etcd sends are longer than this; keys and
     // values are base64 and have no brace.
@@ -74,7 +60,7 @@ std::optional<QByteArray> wireFromGatewayJson(const Method &method, QByteArrayVi
 
 bool endsInsideJson(QByteArrayView json)
 {
-    json = trimmed(json);
+    json = json.trimmed();
     if (json.isEmpty())
         return true;
     if (json.front() != '{')
@@ -101,7 +87,7 @@ bool endsInsideJson(QByteArrayView json)
 
 GatewayLine parseGatewayLine(QByteArrayView line)
 {
-    QByteArrayView rest = trimmed(line);
+    QByteArrayView rest = line.trimmed();
     if (!take(rest, "{") || !rest.endsWith('}'))
         return {};
     rest.chop(1);
@@ -110,7 +96,7 @@ GatewayLine parseGatewayLine(QByteArrayView line)
         return {};
     if (!take(rest, ":"))
         return {};
-    return {isResult ? GatewayLine::Kind::Result : GatewayLine::Kind::Error, trimmed(rest)};
+    return {isResult ? GatewayLine::Kind::Result : GatewayLine::Kind::Error, rest.trimmed()};
 }
 
 std::optional<Error> errorFromGatewayJson(QByteArrayView text)

@@ -8,11 +8,6 @@ namespace etcdscope::v3messages {
 
 namespace {
 
-QByteArray bytes(const std::string &text)
-{
-    return {text.data(), qsizetype(text.size())};
-}
-
 void fillOperation(etcdserverpb::RequestOp &operation, const Step &step)
 {
     if (const auto *const put = std::get_if<PutStep>(&step)) {
@@ -173,8 +168,8 @@ void fill(etcdserverpb::TxnRequest &request, const Transaction &transaction)
 
 Entry entry(const mvccpb::KeyValue &keyValue)
 {
-    return {.key = bytes(keyValue.key()),
-            .value = bytes(keyValue.value()),
+    return {.key = QByteArray::fromStdString(keyValue.key()),
+            .value = QByteArray::fromStdString(keyValue.value()),
             .createRevision = keyValue.create_revision(),
             .modRevision = keyValue.mod_revision(),
             .version = keyValue.version(),
