@@ -5,6 +5,7 @@
 #include "core/base/steadytime.h"
 #include "core/coordination/lockobserver.h"
 #include "core/edit/deletioncauses.h"
+#include "core/net/endpointset.h"
 #include "core/session/clientendpoints.h"
 #include "core/session/clockprobe.h"
 
@@ -77,6 +78,11 @@ Link::Link(Services services, const Scope &scope, QObject *parent)
 }
 
 Link::~Link() = default;
+
+QUrl Link::endpoint() const
+{
+    return endpoints() ? endpoints()->current() : QUrl();
+}
 
 Call<AccessRights> Link::askRights(bool wasRefused)
 {

@@ -63,7 +63,7 @@ public:
     [[nodiscard]] LockObserver *lockObserver() const { return m_lockObserver.get(); }
 
     /// The endpoint in use; empty when the store is no server.
-    [[nodiscard]] virtual QUrl endpoint() const { return {}; }
+    [[nodiscard]] QUrl endpoint() const;
     /// Null when the store is no server.
     [[nodiscard]] virtual const EndpointSet *endpoints() const { return nullptr; }
     /// Adds an endpoint for failover. Returns false when the endpoint is known already.

@@ -18,11 +18,6 @@ V2Link::V2Link(std::shared_ptr<v2::Client> client, const Scope &scope, QObject *
 
 V2Link::~V2Link() = default;
 
-QUrl V2Link::endpoint() const
-{
-    return m_client->endpoint();
-}
-
 void V2Link::setLogin(const Login &login)
 {
     m_client->setCredentials(login.user, login.password);

@@ -20,7 +20,6 @@ public:
     V2Link(std::shared_ptr<v2::Client> client, const Scope &scope, QObject *parent = nullptr);
     ~V2Link() override;
 
-    [[nodiscard]] QUrl endpoint() const override;
     [[nodiscard]] QString transportName() const override { return QStringLiteral("HTTP"); }
     void setLogin(const Login &login) override;
     [[nodiscard]] MemberVersions &versions() { return m_versions; }

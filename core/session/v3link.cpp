@@ -74,11 +74,6 @@ bool V3Link::isLoginRefused() const
     return m_channel->authenticator().isRefused();
 }
 
-QUrl V3Link::endpoint() const
-{
-    return m_channel->endpoint();
-}
-
 QString V3Link::transportName() const
 {
     return m_channel->isIncremental() ? QStringLiteral("gRPC") : QStringLiteral("JSON gateway");

@@ -20,7 +20,6 @@ public:
            QObject *parent = nullptr);
     ~V3Link() override;
 
-    [[nodiscard]] QUrl endpoint() const override;
     [[nodiscard]] QString transportName() const override;
     void setLogin(const Login &login) override;
     void forgive() override;
