@@ -9,7 +9,6 @@
 #include "core/net/tlstrust.h"
 #include "core/net/unixendpoint.h"
 #include "core/rpc/gatewaychannel.h"
-#include "core/rpc/grpcchannel.h"
 #include "core/session/sessionnetwork.h"
 #include "core/v3/kineservices.h"
 #include "core/v3/v3access.h"
@@ -266,17 +265,7 @@ void EndpointTest::authenticate()
 {
     EndpointSet one;
     (void)one.add(m_result.endpoint);
-    m_cluster = std::make_shared<ClusterChannel>(
-        one, [this](const QUrl &url, const Credentials *credentials) -> std::shared_ptr<Channel> {
-            if (const auto *gateway = qobject_cast<const GatewayChannel *>(m_channel.get())) {
-                auto channel = std::make_shared<GatewayChannel>(m_network, url, gateway->prefix());
-                channel->setCredentials(credentials);
-                return channel;
-            }
-            auto channel = std::make_shared<GrpcChannel>(m_network, url);
-            channel->setCredentials(credentials);
-            return channel;
-        });
+    m_cluster = std::make_shared<ClusterChannel>(one, ClusterChannel::connectLike(*m_channel, m_network));
     m_cluster->setCallTimeout(m_settings.callTimeout);
     Authenticator &authenticator = m_cluster->authenticator();
     if (!m_settings.login.isSet()) {

@@ -2,6 +2,8 @@
 #include "core/rpc/clusterchannel.h"
 
 #include "core/rpc/clusterstream.h"
+#include "core/rpc/gatewaychannel.h"
+#include "core/rpc/grpcchannel.h"
 #include "core/rpc/methods.h"
 
 #include <QPointer>
@@ -20,6 +22,21 @@ ClusterChannel::ClusterChannel(EndpointSet endpoints, Connect connect, QObject *
 }
 
 ClusterChannel::~ClusterChannel() = default;
+
+ClusterChannel::Connect ClusterChannel::connectLike(const Channel &probed, NetworkAccess &network)
+{
+    const auto *const gateway = qobject_cast<const GatewayChannel *>(&probed);
+    const auto prefix = gateway ? std::optional(gateway->prefix()) : std::nullopt;
+    return [&network, prefix](const QUrl &url, const Credentials *credentials) {
+        std::shared_ptr<EndpointChannel> channel;
+        if (prefix)
+            channel = std::make_shared<GatewayChannel>(network, url, *prefix);
+        else
+            channel = std::make_shared<GrpcChannel>(network, url);
+        channel->setCredentials(credentials);
+        return channel;
+    };
+}
 
 Call<Authenticator::Token> ClusterChannel::authenticate(Channel &channel, const Login &login)
 {

@@ -18,6 +18,8 @@
 
 namespace etcdscope {
 
+class NetworkAccess;
+
 /// A channel to a cluster instead of a single server. Calls go to the endpoint in use, with a token if there
 /// is a login. Callers need not know the endpoint or the token.
 ///
@@ -43,6 +45,9 @@ public:
     /// Makes a channel to one endpoint. `credentials` are borrowed and outlive that channel.
     using Connect =
         std::function<std::shared_ptr<Channel>(const QUrl &endpoint, const Credentials *credentials)>;
+
+    /// Connects by the transport of `probed`, which comes from openChannel(). `network` is borrowed.
+    [[nodiscard]] static Connect connectLike(const Channel &probed, NetworkAccess &network);
 
     /// Precondition: `endpoints` is not empty.
     ClusterChannel(EndpointSet endpoints, Connect connect, QObject *parent = nullptr);

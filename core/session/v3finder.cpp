@@ -4,8 +4,6 @@
 #include "core/base/chained.h"
 #include "core/rpc/channelprobe.h"
 #include "core/rpc/clusterchannel.h"
-#include "core/rpc/gatewaychannel.h"
-#include "core/rpc/grpcchannel.h"
 #include "core/session/sessionsettings.h"
 #include "core/session/v3link.h"
 #include "core/v3/kineservices.h"
@@ -81,22 +79,8 @@ bool V3Finder::isLarge() const
 
 std::unique_ptr<Link> V3Finder::makeLink(const SessionSettings &settings, const Link::Scope &scope) const
 {
-    ClusterChannel::Connect connectTo;
-    if (const auto *const gateway = qobject_cast<const GatewayChannel *>(m_channel.get())) {
-        connectTo = [&network = m_network, prefix = gateway->prefix()](const QUrl &url,
-                                                                       const Credentials *credentials) {
-            auto channel = std::make_shared<GatewayChannel>(network, url, prefix);
-            channel->setCredentials(credentials);
-            return channel;
-        };
-    } else {
-        connectTo = [&network = m_network](const QUrl &url, const Credentials *credentials) {
-            auto channel = std::make_shared<GrpcChannel>(network, url);
-            channel->setCredentials(credentials);
-            return channel;
-        };
-    }
-    auto channel = std::make_shared<ClusterChannel>(settings.endpoints, std::move(connectTo));
+    auto channel = std::make_shared<ClusterChannel>(settings.endpoints,
+                                                    ClusterChannel::connectLike(*m_channel, m_network));
     channel->setProbedVersion(m_channel->probedVersion());
     channel->setCallTimeout(settings.callTimeout);
     channel->authenticator().setLogin(settings.login);
