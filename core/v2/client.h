@@ -48,8 +48,8 @@ struct Request
     QByteArray query = {};      ///< percent-encoded, without '?'
     QByteArray body = {};
     Body bodyKind = Body::None;
-    QByteArray key = {};   ///< raw bytes, for the log
-    int deadline = 10'000; ///< milliseconds for all attempts together; 0 = none. For polls see Client::poll()
+    QByteArray key = {};      ///< raw bytes, for the log
+    int deadline = 10'000;    ///< milliseconds for all attempts together; 0 = none. Polls ignore it
     bool wantAbsence = false; ///< a missing key is an answer with status 404, not an error
     QUrl endpoint = {};       ///< ask only this endpoint; empty = the client chooses
     int alsoAnswer = 0;       ///< an HTTP status that is not an error for this request
@@ -99,7 +99,7 @@ signals:
     /// The server accepted the poll. Emitted at most once, before finished().
     void opened(const etcdscope::v2::Headers &headers);
     /// Emitted once. The body is empty when the poll ended without an event: the server or something on the
-    /// way closed it, or its deadline passed.
+    /// way closed it.
     void finished(const etcdscope::Result<etcdscope::v2::Response> &response);
 };
 
@@ -156,9 +156,8 @@ public:
     [[nodiscard]] std::shared_ptr<CallPermit> permit() const;
 
     [[nodiscard]] Call<Response> send(const Request &request);
-    /// Sends a GET that may last until its deadline. When the deadline passes, a poll that the server had
-    /// accepted ends without an event; any other ends with Timeout. There is no failover: the poll ends with
-    /// an error, and the next one goes to another endpoint.
+    /// Sends a GET without a deadline. There is no failover: the poll ends with an error, and the next one
+    /// goes to another endpoint.
     [[nodiscard]] std::unique_ptr<Poll> poll(const Request &request);
 
 signals:

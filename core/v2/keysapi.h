@@ -98,7 +98,6 @@ struct PollOptions
 {
     bool recursive = false;
     std::optional<qint64> waitIndex = {}; ///< the first index to report; absent = the next event
-    int timeout = 0; ///< milliseconds until the poll ends without an event, see Client::poll(); 0 = never
 };
 
 /// Keys and directories: /v2/keys. Keys are UTF-8 paths. Some keys are refused with ErrorKind::Local before

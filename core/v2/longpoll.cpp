@@ -3,6 +3,8 @@
 
 #include "core/net/networkaccess.h"
 
+#include <QTimer>
+
 namespace etcdscope::v2 {
 
 namespace {
@@ -20,11 +22,6 @@ LongPoll::LongPoll(Client &client, const Request &request)
     else
         begin(request);
     connect(&client, &QObject::destroyed, this, &LongPoll::closeLater);
-    if (request.deadline > 0) {
-        m_deadline.setSingleShot(true);
-        connect(&m_deadline, &QTimer::timeout, this, &LongPoll::timeOver);
-        m_deadline.start(request.deadline);
-    }
 }
 
 void LongPoll::awaitChoice(const Request &request)
@@ -49,7 +46,6 @@ void LongPoll::begin(const Request &request)
             m_exchange->disconnect(this);
             return exchangeFinished(ClusterIdentity::mismatch(RequestFate::Answered), false);
         }
-        m_isOpen = true;
         emit opened(headers);
     });
     connect(m_exchange.get(), &Exchange::finished, this, &LongPoll::exchangeFinished);
@@ -57,7 +53,6 @@ void LongPoll::begin(const Request &request)
 
 void LongPoll::exchangeFinished(const Result<Response> &response, bool wasCut)
 {
-    m_deadline.stop();
     const Headers headers = m_exchange->headers();
     m_hasBody = m_exchange->hasBody();
     m_exchange.release()->deleteLater(); // it is the sender
@@ -67,36 +62,11 @@ void LongPoll::exchangeFinished(const Result<Response> &response, bool wasCut)
         if (response)
             emit finished(*response);
         else
-            endWithoutEvent(headers);
+            emit finished(Response{.status = 200, .headers = headers, .body = {}, .endpoint = m_endpoint});
         return;
     }
     const QPointer<LongPoll> self(this);
     const Error error = m_client ? m_client->noteFailure(m_endpoint, response.error()) : response.error();
-    if (self)
-        emit finished(error);
-}
-
-void LongPoll::endWithoutEvent(const Headers &headers)
-{
-    emit finished(Response{.status = 200, .headers = headers, .body = {}, .endpoint = m_endpoint});
-}
-
-void LongPoll::timeOver()
-{
-    const bool wasWaiting = disconnect(m_waiting);
-    const Headers headers = m_exchange ? m_exchange->headers() : Headers();
-    m_hasBody = hasBody();
-    m_exchange.reset();
-    if (m_isOpen) {
-        endWithoutEvent(headers);
-        return;
-    }
-    const QPointer<LongPoll> self(this);
-    Error error{.kind = ErrorKind::Timeout,
-                .fate = RequestFate::MaybeSent,
-                .detail = QStringLiteral("a poll was not answered in its time")};
-    if (m_client && !wasWaiting)
-        error = m_client->noteFailure(m_endpoint, error);
     if (self)
         emit finished(error);
 }
@@ -113,7 +83,6 @@ void LongPoll::closeLater()
 
 void LongPoll::failLater(const Error &error)
 {
-    m_deadline.stop();
     QTimer::singleShot(0, this, [this, error] { emit finished(error); });
 }
 

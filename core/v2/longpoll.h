@@ -3,8 +3,6 @@
 
 #include "core/v2/exchange.h"
 
-#include <QTimer>
-
 namespace etcdscope::v2 {
 
 /// One long poll of a Client. If the connection breaks after the server accepted the poll, it ends without an
@@ -23,8 +21,6 @@ private:
     void awaitChoice(const Request &request);
     void begin(const Request &request);
     void exchangeFinished(const Result<Response> &response, bool wasCut);
-    void endWithoutEvent(const Headers &headers);
-    void timeOver();
     void failLater(const Error &error);
     void closeLater();
 
@@ -32,9 +28,7 @@ private:
     QUrl m_endpoint;
     std::unique_ptr<Exchange> m_exchange; // null after the end, and while the poll waits for an endpoint
     QMetaObject::Connection m_waiting;    // until an endpoint is chosen
-    QTimer m_deadline;
-    bool m_isOpen = false;
-    bool m_hasBody = false; // the value at the end of the exchange
+    bool m_hasBody = false;               // the value at the end of the exchange
 };
 
 } // namespace etcdscope::v2
