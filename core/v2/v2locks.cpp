@@ -107,7 +107,11 @@ Call<Position> V2Locks::remove(const Contender &contender)
 
 std::unique_ptr<LockWatch> V2Locks::watch()
 {
-    return std::make_unique<V2LockWatch>(feed(m_prefix));
+    auto watch = std::make_unique<LockWatch>();
+    const std::shared_ptr<V2LockFeed> shared = feed(m_prefix);
+    QObject::connect(shared.get(), &V2LockFeed::happened, watch.get(), &LockWatch::changed);
+    QObject::connect(watch.get(), &QObject::destroyed, watch.get(), [shared] {}); // keeps the feed alive
+    return watch;
 }
 
 std::shared_ptr<V2LockFeed> V2Locks::feed(const QByteArray &directory)

@@ -113,11 +113,4 @@ void V2LockFeed::pollEnded(const Result<v2::Response> &response)
     m_again.start(m_afterError.next());
 }
 
-V2LockWatch::V2LockWatch(std::shared_ptr<V2LockFeed> feed, QObject *parent)
-    : LockWatch(parent)
-    , m_feed(std::move(feed))
-{
-    connect(m_feed.get(), &V2LockFeed::happened, this, &LockWatch::changed);
-}
-
 } // namespace etcdscope

@@ -52,17 +52,4 @@ private:
     Backoff m_afterError;
 };
 
-/// Passes on that a feed has told of a change, without saying of which key.
-class V2LockWatch final : public LockWatch
-{
-    Q_OBJECT
-    Q_DISABLE_COPY_MOVE(V2LockWatch)
-
-public:
-    explicit V2LockWatch(std::shared_ptr<V2LockFeed> feed, QObject *parent = nullptr);
-
-private:
-    std::shared_ptr<V2LockFeed> m_feed;
-};
-
 } // namespace etcdscope
