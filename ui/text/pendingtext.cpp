@@ -55,7 +55,8 @@ QString PendingText::shortfall(const WriteOutcome &outcome, qint64 total)
             ? tr("Nothing was written.")
             : tr("Only %1 of %2 keys were written.").arg(formatNumber(outcome.written), formatNumber(total));
     const QString why = outcome.kind == WriteOutcome::Kind::Conflict
-                            ? tr("Keys that another client has changed in the meantime were skipped.")
+                            ? tr("Keys that another client has changed in the meantime were skipped. Check "
+                                 "them, and try again.")
                         : outcome.error && outcome.error->kind == ErrorKind::NotFound
                             ? tr("The lease does not exist. It may have expired.")
                             : errorText(outcome.error.value_or(Error()));
