@@ -178,6 +178,14 @@ private slots:
         QVERIFY2(painted.endsWith(u"/config/c‹о U+043E›nfig/привет"), qPrintable(painted));
     }
 
+    void gapsBetweenKeptPlacesGetOneEllipsis()
+    {
+        QCOMPARE(keepAround(u"0123456789"_s, {7, 2, 3}, 1), u"…1234…678…"_s);
+        QCOMPARE(keepAround(u"0123456789"_s, {0, 3, 10}, 1), u"01234…9"_s);
+        QCOMPARE(keepAround(u"0123456789"_s, {}, 3), u"…"_s);
+        QCOMPARE(keepAround(u"a😀b😀c"_s, {3}, 1), u"…b😀…"_s);
+    }
+
     void veryLongNamesAreCutAsOthersAndStayApart()
     {
         const QFontMetrics metrics(QApplication::font());

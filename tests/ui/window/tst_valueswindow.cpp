@@ -17,6 +17,7 @@
 #include <QTemporaryFile>
 #include <QTest>
 #include <QTextCursor>
+#include <QThreadPool>
 #include <QToolButton>
 
 using namespace etcdscope;
@@ -248,6 +249,17 @@ private slots:
                 OtherClient(u"sh"_s, {u"-c"_s, QString::fromUtf8(copied("keys.copyCurl") + " --noproxy '*'")})
                     .says("\"revision\":\"4\""));
         QCOMPARE(entry("/k").value, value);
+    }
+
+    void aSlowCopyDoesNotReplaceALaterOne()
+    {
+        ctl("put /k value");
+        open();
+        QVERIFY(goTo("/k") && w->trigger("keys.copyHex") && w->trigger("keys.copyKeyAs"));
+        QVERIFY(awaited(keys().store().get("/k"))); // answered after the read of the first copy
+        QThreadPool::globalInstance()->waitForDone();
+        QCoreApplication::sendPostedEvents();
+        QCOMPARE(QGuiApplication::clipboard()->text(), u"/k"_s);
     }
 
     void keysOfTwoClustersStandSideBySide()
