@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(etcdscope VERSION 1.4.0 LANGUAGES CXX DESCRIPTION "Native desktop browser and admin program for etcd")
+project(etcdscope VERSION 1.5.0 LANGUAGES CXX DESCRIPTION "Native desktop browser and admin program for etcd")
 
 option(ETCDSCOPE_FORCE_ASSERTS "Keep Q_ASSERT active in optimised builds" OFF)
 option(ETCDSCOPE_HARDENED "Compile and link with the checks of cmake/Hardening.cmake" OFF)
