@@ -120,9 +120,9 @@ SharedPair RuledComparison::matchByPairedName(const SharedPair &row,
     pair->there = other->source;
     pair->thereSeconds = other->seconds;
     pair->standing = KeyPair::Standing::Changed;
-    pair->hasOtherExpiry = m_input.comparesExpiry && (row->source.lease != 0 && other->source.lease != 0
-                                                          ? row->seconds != other->seconds
-                                                          : (row->seconds != 0) != (other->seconds != 0));
+    const bool areBothLeased = row->source.lease != 0 && other->source.lease != 0;
+    pair->hasOtherExpiry =
+        m_input.comparesExpiry && expiriesDiffer(row->seconds, other->seconds, areBothLeased);
     return pair;
 }
 

@@ -218,6 +218,29 @@ private slots:
                  "/prod/db=2\n/prod/new=refused: name\n/prod/old=refused: name");
     }
 
+    void pairedNamesCompareExpiriesLikeOtherKeys()
+    {
+        const auto differ = [](qint64 seconds, qint64 otherSeconds) {
+            const auto row = [](const QByteArray &key, qint64 time, bool isReversed) {
+                KeyPair pair{.source = {.key = key, .value = "1"}, .name = key, .isReversed = isReversed};
+                pair.source.lease = time == 0 ? 0 : 7;
+                pair.seconds = time;
+                return std::make_shared<const KeyPair>(pair);
+            };
+            const RuledComparison comparison(
+                {{row("/stg/db", seconds, false), row("/prod/db", otherSeconds, true)},
+                 usualRules(),
+                 {"/", "/"}});
+            return comparison.keys().at(0).pair->hasOtherExpiry;
+        };
+        QVERIFY(differ(60, 30));
+        QVERIFY(differ(60, 0));
+        QVERIFY(!differ(60, 60));
+        // The TTL of a lease that has ended is unknown.
+        QVERIFY(!differ(SourcePart::ended, 60));
+        QVERIFY(!differ(60, SourcePart::ended));
+    }
+
     void theDataDoesNotDecideTheDirection()
     {
         QCOMPARE(promoted(compare({{"url", "giftcards.stg.internal"}}, {}, {"/", "/"})),
