@@ -10,6 +10,15 @@ namespace etcdscope {
 /// not valid UTF-8 (Unicode standard, table 3-7).
 [[nodiscard]] int utf8Length(QByteArrayView bytes, qsizetype at, char32_t *codePoint);
 
+/// Appends a code point as UTF-8. Inline, because it may run for every character of a value.
+template<class Bytes> void appendUtf8(Bytes &bytes, char32_t codePoint)
+{
+    const int following = int(codePoint >= 0x80) + int(codePoint >= 0x800) + int(codePoint >= 0x10000);
+    bytes += char((following == 0 ? 0 : 0xff80U >> following) | (codePoint >> (6 * following)));
+    for (int i = following - 1; i >= 0; --i)
+        bytes += char(0x80 | ((codePoint >> (6 * i)) & 0x3f));
+}
+
 /// Returns the offset of the first byte that is not valid UTF-8; -1 when all are valid.
 [[nodiscard]] qsizetype firstInvalidUtf8(QByteArrayView bytes);
 

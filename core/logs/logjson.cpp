@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/logs/logjson.h"
 
+#include "core/base/utf8.h"
 #include "core/logs/logscan.h"
 
 #include <QChar>
@@ -43,20 +44,6 @@ char32_t takeEscapeDigits(std::string_view &text, size_t maxDigits, int base)
     return code;
 }
 
-void appendCodePoint(std::string &bytes, char32_t code)
-{
-    if (code > QChar::LastValidCodePoint || QChar::isSurrogate(code))
-        code = QChar::ReplacementCharacter;
-    if (code < 0x80) {
-        bytes += char(code);
-        return;
-    }
-    int following = code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
-    bytes += char((0xff80U >> following) | (code >> (6 * following)));
-    while (following-- > 0)
-        bytes += char(0x80 | ((code >> (6 * following)) & 0x3f));
-}
-
 /// Decodes one escape sequence into `bytes`. `text` starts right after the backslash, and is not empty.
 void takeEscape(std::string_view &text, std::string &bytes)
 {
@@ -74,7 +61,8 @@ void takeEscape(std::string_view &text, std::string &bytes)
         char32_t code = takeEscapeDigits(text, c == 'u' ? 4 : 8, 16);
         if (QChar::isHighSurrogate(code) && take(text, "\\u"))
             code = QChar::surrogateToUcs4(char16_t(code), char16_t(takeEscapeDigits(text, 4, 16)));
-        appendCodePoint(bytes, code);
+        const bool isValid = code <= QChar::LastValidCodePoint && !QChar::isSurrogate(code);
+        appendUtf8(bytes, isValid ? code : char32_t(QChar::ReplacementCharacter));
     } else {
         const size_t control = std::string_view("abtnvfr").find(c);
         bytes += control == std::string_view::npos ? c : char('\a' + control);

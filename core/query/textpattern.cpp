@@ -42,14 +42,6 @@ quint64 asciiLowered(quint64 bytes)
     return bytes | ((isUpper & (0x80 * each)) >> 2);
 }
 
-void appendCodePoint(std::string &text, char32_t codePoint)
-{
-    const int following = int(codePoint >= 0x80) + int(codePoint >= 0x800) + int(codePoint >= 0x10000);
-    text += char((following == 0 ? 0 : 0xff80U >> following) | (codePoint >> (6 * following)));
-    for (int i = following - 1; i >= 0; --i)
-        text += char(0x80 | ((codePoint >> (6 * i)) & 0x3f));
-}
-
 std::string_view foldedBeyondAscii(std::string_view text, std::string &buffer)
 {
     buffer.clear();
@@ -59,7 +51,7 @@ std::string_view foldedBeyondAscii(std::string_view text, std::string &buffer)
         if (length == 0)
             buffer += char(asciiLowered(uchar(text[at])));
         else
-            appendCodePoint(buffer, QChar::toCaseFolded(codePoint));
+            appendUtf8(buffer, QChar::toCaseFolded(codePoint));
         at += size_t(std::max(length, 1));
     }
     return buffer;

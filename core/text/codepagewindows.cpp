@@ -107,15 +107,6 @@ std::optional<char32_t> characterOfCode(QByteArrayView code, Charset charset)
     return characterOfUnits(units[0], count == 2 ? std::optional<char16_t>(units[1]) : std::nullopt);
 }
 
-void appendUtf8(QByteArray &utf8, char32_t character)
-{
-    const int more = character < 0x80 ? 0 : character < 0x800 ? 1 : character < 0x10000 ? 2 : 3;
-    constexpr std::array<uchar, 4> leads{0, 0xc0, 0xe0, 0xf0};
-    utf8 += char(leads[size_t(more)] | (character >> (6 * more)));
-    for (int shift = 6 * (more - 1); shift >= 0; shift -= 6)
-        utf8 += char(0x80 | ((character >> shift) & 0x3f));
-}
-
 bool appendCode(QByteArray &bytes, char32_t character, Charset charset)
 {
     const auto units = QChar::fromUcs4(character);

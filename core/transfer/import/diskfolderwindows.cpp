@@ -36,12 +36,8 @@ QByteArray bytesOfName(const QString &name)
         const char16_t unit = name[at].unicode();
         if (QChar::isHighSurrogate(unit) && at + 1 < name.size() && name[at + 1].isLowSurrogate())
             bytes += QStringView(name).sliced(at++, 2).toUtf8();
-        else if (unit >= 0x800)
-            bytes.append(char(0xe0 | unit >> 12))
-                .append(char(0x80 | (unit >> 6 & 0x3f)))
-                .append(char(0x80 | (unit & 0x3f)));
         else
-            bytes += QStringView(name).sliced(at, 1).toUtf8();
+            appendUtf8(bytes, unit);
     }
     return bytes;
 }
