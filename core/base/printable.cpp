@@ -25,25 +25,6 @@ bool hasNoShape(char32_t codePoint)
     });
 }
 
-bool isVisible(char32_t codePoint)
-{
-    if (codePoint == U' ')
-        return true;
-    switch (QChar::category(codePoint)) {
-    case QChar::Other_Control:
-    case QChar::Other_Format:
-    case QChar::Other_Surrogate:
-    case QChar::Other_PrivateUse:
-    case QChar::Other_NotAssigned:
-    case QChar::Separator_Space:
-    case QChar::Separator_Line:
-    case QChar::Separator_Paragraph:
-        return false;
-    default:
-        return !hasNoShape(codePoint);
-    }
-}
-
 bool isMark(char32_t codePoint)
 {
     const auto category = QChar::category(codePoint);
@@ -67,6 +48,25 @@ void appendHex(QString &text, uchar byte)
 }
 
 } // namespace
+
+bool hasVisibleGlyph(char32_t codePoint)
+{
+    if (codePoint == U' ')
+        return true;
+    switch (QChar::category(codePoint)) {
+    case QChar::Other_Control:
+    case QChar::Other_Format:
+    case QChar::Other_Surrogate:
+    case QChar::Other_PrivateUse:
+    case QChar::Other_NotAssigned:
+    case QChar::Separator_Space:
+    case QChar::Separator_Line:
+    case QChar::Separator_Paragraph:
+        return false;
+    default:
+        return !hasNoShape(codePoint);
+    }
+}
 
 QString printable(QByteArrayView bytes, std::vector<qsizetype> *places)
 {
@@ -98,7 +98,7 @@ QString printable(QByteArrayView bytes, std::vector<qsizetype> *places)
         const int length = utf8Length(bytes, i, &codePoint);
         const bool edgeSpace = c == ' ' && (i == 0 || i == bytes.size() - 1);
         const QLatin1String rest(bytes.data() + i, bytes.size() - i);
-        const bool shown = length > 0 && isVisible(codePoint) && !edgeSpace && !looksLikeEscape(rest) &&
+        const bool shown = length > 0 && hasVisibleGlyph(codePoint) && !edgeSpace && !looksLikeEscape(rest) &&
                            (afterShown || !isMark(codePoint));
         if (length < 2 || shown)
             notePlace(qMax(1, length));

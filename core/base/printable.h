@@ -9,6 +9,9 @@
 
 namespace etcdscope {
 
+/// Whether a character draws something. Of all white space, only U+0020 counts as visible.
+[[nodiscard]] bool hasVisibleGlyph(char32_t codePoint);
+
 /// Writes bytes as text, from which fromPrintable() gets the same bytes. Different bytes never give the same
 /// text.
 /// - Visible UTF-8 stays as it is, backslashes included: `C:\temp\new`.

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/jsonescapes.h"
 
+#include "core/base/printable.h"
 #include "core/base/utf8.h"
 #include "core/values/jsonscanner.h"
-#include "core/values/visibletext.h"
 
 #include <algorithm>
 #include <charconv>
@@ -22,18 +22,6 @@ std::optional<char16_t> escapedUnitAt(QByteArrayView text, qsizetype at)
     ushort unit = 0;
     return std::from_chars(digits, digits + 4, unit, 16).ptr == digits + 4 ? std::optional<char16_t>(unit)
                                                                            : std::nullopt;
-}
-
-bool hasVisibleGlyph(char32_t c)
-{
-    const bool isVariationSelector = (c >= 0xfe00 && c <= 0xfe0f) || (c >= 0xe0100 && c <= 0xe01ef);
-    const bool isMongolianSelector = c >= 0x180b && c <= 0x180f;
-    const bool isSilentVowelOrBlankBraille = c == 0x17b4 || c == 0x17b5 || c == 0x2800;
-    const bool isBlank = isVariationSelector || isMongolianSelector || isSilentVowelOrBlankBraille;
-    const QChar::Category category = QChar::category(c);
-    const bool hasNoGlyph = category == QChar::Other_Control || category == QChar::Other_Surrogate ||
-                            category == QChar::Other_PrivateUse || category == QChar::Other_NotAssigned;
-    return !isBlank && !isInvisibleCharacter(c) && !hasNoGlyph && c != QChar::ObjectReplacementCharacter;
 }
 
 /// Returns the offset of the next escape that JSON does not require, or the size of the text.
@@ -71,7 +59,8 @@ JsonCharacter JsonCharacter::read(QByteArrayView text, qsizetype at)
 bool JsonCharacter::isOptionalEscape() const
 {
     const bool isValidEscape = spelling[0] == '\\' && codePoint != invalid;
-    return isValidEscape && codePoint != '"' && codePoint != '\\' && hasVisibleGlyph(codePoint);
+    return isValidEscape && codePoint != '"' && codePoint != '\\' &&
+           codePoint != QChar::ObjectReplacementCharacter && hasVisibleGlyph(codePoint);
 }
 
 bool hasOptionalEscapes(QByteArrayView text)
