@@ -209,10 +209,10 @@ private:
     bool checkField(const StoredField &stored, const char *begin, const MessageField &field,
                     const KubernetesType &parent, int depth)
     {
-        const WireType expected = wireTypeOf(field.type);
-        if (int(stored.head.type) != int(expected)) {
+        const wire::Type expected = wireTypeOf(field.type);
+        if (stored.head.type != expected) {
             const bool isPacked =
-                field.isRepeated && expected == WireType::Varint && stored.head.type == wire::Type::Length;
+                field.isRepeated && expected == wire::Type::Varint && stored.head.type == wire::Type::Length;
             return isPacked ? checkPackedNumbers(stored.content) : fail(DecodingProblem::WrongType, begin);
         }
         if (field.message)

@@ -6,6 +6,7 @@
 #include "core/values/notation.h"
 
 #include <QByteArrayView>
+#include <QtEndian>
 
 #include <algorithm>
 #include <bit>
@@ -14,30 +15,21 @@
 #include <span>
 #include <utility>
 
-#include <google/protobuf/io/coded_stream.h>
-
 namespace etcdscope {
 
 namespace {
 
-using google::protobuf::io::CodedInputStream;
-
-const uchar *bytesAt(const Coding &coding, qsizetype offset)
+/// Reads a number, or a length, and moves `at` behind it.
+bool readBits(const char *&at, const char *end, wire::Type type, quint64 &bits)
 {
-    return reinterpret_cast<const uchar *>(coding.source.constData()) + offset;
-}
-
-bool readBits(CodedInputStream &stream, WireType type, quint64 &bits)
-{
-    uint64_t wide = 0;
-    uint32_t narrow = 0;
-    const bool isRead =
-        type == WireType::Fixed32 ? stream.ReadLittleEndian32(&narrow)
-        : type == WireType::Fixed64
-            ? stream.ReadLittleEndian64(&wide)
-            : (type == WireType::Varint || type == WireType::Counted) && stream.ReadVarint64(&wide);
-    bits = wide | narrow;
-    return isRead;
+    if (type == wire::Type::Varint || type == wire::Type::Length)
+        return wire::readVarint(at, end, bits) == wire::Outcome::Ok;
+    const int size = type == wire::Type::Fixed32 ? 4 : type == wire::Type::Fixed64 ? 8 : 0;
+    if (size == 0 || end - at < size)
+        return false;
+    bits = size == 4 ? qFromLittleEndian<quint32>(at) : qFromLittleEndian<quint64>(at);
+    at += size;
+    return true;
 }
 
 class MessageReader
@@ -91,7 +83,7 @@ private:
             return repeated(records, field, depth + 2);
         std::vector<WireRecord> merged;
         for (const WireRecord &record : records) {
-            if (record.type != WireType::Counted || !appendRecords(record.content, record.end, merged))
+            if (record.type != wire::Type::Length || !appendRecords(record.content, record.end, merged))
                 return m_coding.fail(DecodingProblem::Malformed, record.begin);
         }
         return members(merged, field.message, depth + 1);
@@ -122,8 +114,8 @@ private:
         for (size_t i = 0; i < records.size() && m_coding.ok(); ++i) {
             if (field.isMap)
                 addEntry(all, element(records[i], field, depth), *field.message);
-            else if (field.isRepeated && records[i].type == WireType::Counted &&
-                     wireTypeOf(field.type) != WireType::Counted)
+            else if (field.isRepeated && records[i].type == wire::Type::Length &&
+                     wireTypeOf(field.type) != wire::Type::Length)
                 unpack(all, records[i], field);
             else
                 appendItem(all, element(records[i], field, depth), depth, m_coding);
@@ -144,13 +136,14 @@ private:
 
     void unpack(Datum &list, const WireRecord &record, const MessageField &field)
     {
-        CodedInputStream stream(bytesAt(m_coding, record.content), int(record.end - record.content));
-        for (qsizetype at = record.content; at < record.end && m_coding.admit(0, at);) {
+        const char *const source = m_coding.source.constData();
+        for (const char *at = source + record.content;
+             at < source + record.end && m_coding.admit(0, at - source);) {
+            const qsizetype begin = at - source;
             quint64 bits = 0;
-            if (!readBits(stream, wireTypeOf(field.type), bits))
-                m_coding.fail(DecodingProblem::Malformed, at);
-            const qsizetype begin = std::exchange(at, record.content + stream.CurrentPosition());
-            list.items.push_back(placed(wireNumber(field, bits), begin, at));
+            if (!readBits(at, source + record.end, wireTypeOf(field.type), bits))
+                m_coding.fail(DecodingProblem::Malformed, begin);
+            list.items.push_back(placed(wireNumber(field, bits), begin, at - source));
         }
     }
 
@@ -169,10 +162,10 @@ private:
             return m_coding.fail(DecodingProblem::Malformed, record.begin,
                                  QStringLiteral("the field %1 has another type in the schema")
                                      .arg(QString::fromStdString(field.name)));
-        if (record.type != WireType::Counted)
-            return isKnown || record.type == WireType::Varint
+        if (record.type != wire::Type::Length)
+            return isKnown || record.type == wire::Type::Varint
                        ? wireNumber(field, record.bits)
-                       : Datum::tagged(record.type == WireType::Fixed32 ? "fixed32" : "fixed64",
+                       : Datum::tagged(record.type == wire::Type::Fixed32 ? "fixed32" : "fixed64",
                                        Datum::ofUnsigned(record.bits));
         if (field.message)
             return message(record.content, record.end, field.message, depth);
@@ -211,7 +204,7 @@ std::shared_ptr<const MessageType> chosenMessage(Coding &coding)
 bool isMoreThanNumber(const QByteArray &bytes, const std::vector<WireRecord> &records)
 {
     const auto isText = [&bytes](const WireRecord &record) {
-        return record.type == WireType::Counted && record.bits >= 3 &&
+        return record.type == wire::Type::Length && record.bits >= 3 &&
                std::all_of(bytes.begin() + record.content, bytes.begin() + record.end,
                            [](char c) { return c >= ' ' && c < 0x7f; });
     };
@@ -241,33 +234,35 @@ ValueDecoder::Guess recogniseProtobuf(const QByteArray &bytes, bool isText)
 
 qsizetype splitRecords(const Coding &coding, qsizetype begin, qsizetype end, std::vector<WireRecord> &records)
 {
-    CodedInputStream stream(bytesAt(coding, begin), int(end - begin));
+    const char *const source = coding.source.constData();
     records.reserve(8);
-    qsizetype at = begin;
-    while (at < end && qsizetype(records.size()) < coding.limits.items) {
-        const quint32 tag = stream.ReadTag();
-        WireRecord record{tag >> 3, WireType(tag & 7), at, begin + stream.CurrentPosition()};
-        if (record.number == 0 || !readBits(stream, record.type, record.bits))
+    for (const char *at = source + begin; begin < end && qsizetype(records.size()) < coding.limits.items;) {
+        quint64 tag = 0;
+        if (wire::readVarint(at, source + end, tag) != wire::Outcome::Ok || tag < 8 || tag > 0xffffffff)
             break;
-        if (record.type == WireType::Counted) {
-            record.content = begin + stream.CurrentPosition();
-            if (record.bits > quint64(end - record.content) || !stream.Skip(int(record.bits)))
+        WireRecord record{quint32(tag >> 3), wire::Type(tag & 7), begin, at - source};
+        if (!readBits(at, source + end, record.type, record.bits))
+            break;
+        if (record.type == wire::Type::Length) {
+            record.content = at - source;
+            if (record.bits > quint64(end - record.content))
                 break;
+            at += record.bits;
         }
-        at = record.end = begin + stream.CurrentPosition();
+        begin = record.end = at - source;
         records.push_back(record);
     }
-    return at;
+    return begin;
 }
 
-WireType wireTypeOf(MessageField::Type type)
+wire::Type wireTypeOf(MessageField::Type type)
 {
     using enum MessageField::Type;
     if (type == Double || type == Fixed64 || type == Sfixed64)
-        return WireType::Fixed64;
+        return wire::Type::Fixed64;
     if (type == Float || type == Fixed32 || type == Sfixed32)
-        return WireType::Fixed32;
-    return type >= String && type <= Bytes ? WireType::Counted : WireType::Varint;
+        return wire::Type::Fixed32;
+    return type >= String && type <= Bytes ? wire::Type::Length : wire::Type::Varint;
 }
 
 Datum wireNumber(const MessageField &field, quint64 bits)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/wire.h"
 #include "core/values/formats/schema.h"
 
 #include <vector>
@@ -20,23 +21,21 @@ namespace etcdscope {
 
 // What reading and writing share.
 
-enum class WireType { Varint = 0, Fixed64 = 1, Counted = 2, Fixed32 = 5 };
-
 /// A field as it stands in the bytes.
 struct WireRecord
 {
     quint32 number = 0;
-    WireType type = WireType::Varint;
+    wire::Type type = wire::Type::Varint;
     qsizetype begin = 0;
     qsizetype content = 0; ///< after tag and length
     qsizetype end = 0;
-    quint64 bits = 0; ///< unless it is Counted
+    quint64 bits = 0; ///< the number, or the length
 };
 
 /// Appends the records of source[begin, end), but no more than the limits allow. Returns where they end.
 qsizetype splitRecords(const Coding &coding, qsizetype begin, qsizetype end,
                        std::vector<WireRecord> &records);
-[[nodiscard]] WireType wireTypeOf(MessageField::Type type);
+[[nodiscard]] wire::Type wireTypeOf(MessageField::Type type);
 /// The number, boolean or enum value that `bits` stand for. Of several names, it gives the first.
 [[nodiscard]] Datum wireNumber(const MessageField &field, quint64 bits);
 /// A field of type Unknown if `type` is null or does not have it.

@@ -15,7 +15,7 @@ Datum defaultOf(const MessageField &field)
         return {field.isMap ? Datum::Kind::Map : Datum::Kind::List};
     if (field.message)
         return {Datum::Kind::Map};
-    if (wireTypeOf(field.type) == WireType::Counted)
+    if (wireTypeOf(field.type) == wire::Type::Length)
         return {field.type == MessageField::Type::String ? Datum::Kind::Text : Datum::Kind::Bytes};
     return wireNumber(field, 0);
 }

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/formats/protobufsalvage.h"
 
-#include "core/base/varint.h"
+#include "core/base/wire.h"
 
-#include <google/protobuf/io/coded_stream.h>
-
-#include <cstdint>
 #include <optional>
 #include <vector>
 
@@ -16,13 +13,12 @@ namespace {
 /// Returns the truncated length-delimited field at `begin`, if its tag and length can still be read.
 std::optional<WireRecord> cutRecordAt(const QByteArray &source, qsizetype begin, qsizetype end)
 {
-    google::protobuf::io::CodedInputStream stream(reinterpret_cast<const uchar *>(source.constData()) + begin,
-                                                  int(end - begin));
-    const quint32 tag = stream.ReadTag();
-    std::uint64_t length = 0;
-    if (WireType(tag & 7) != WireType::Counted || !stream.ReadVarint64(&length))
+    const char *at = source.constData() + begin;
+    wire::Head head;
+    if (wire::readHead(at, source.constData() + end, head) != wire::Outcome::Ok ||
+        head.type != wire::Type::Length)
         return std::nullopt;
-    return WireRecord{tag >> 3, WireType::Counted, begin, begin + stream.CurrentPosition(), end};
+    return WireRecord{head.field, head.type, begin, at - source.constData(), end};
 }
 
 QByteArray readableFields(Coding &coding, qsizetype begin, qsizetype end, const MessageType &type,
@@ -53,7 +49,7 @@ QByteArray readableFields(Coding &coding, qsizetype begin, qsizetype end, const 
             record.begin != reached;
         if (!isWhole && (inner.isEmpty() || field.isMap || isOneValue(*field.message)))
             continue;
-        wire::appendVarint(kept, quint64(record.number) << 3 | quint64(WireType::Counted));
+        wire::appendVarint(kept, quint64(record.number) << 3 | quint64(wire::Type::Length));
         wire::appendVarint(kept, quint64(inner.size()));
         kept += inner;
     }

@@ -22,10 +22,10 @@ QByteArray varint(quint64 number)
     return bytes;
 }
 
-QByteArray wireRecord(quint32 number, WireType type, const QByteArray &content)
+QByteArray wireRecord(quint32 number, wire::Type type, const QByteArray &content)
 {
     return varint(number << 3 | quint32(type)) +
-           (type == WireType::Counted ? varint(content.size()) : QByteArray()) + content;
+           (type == wire::Type::Length ? varint(content.size()) : QByteArray()) + content;
 }
 
 /// Without a schema, the notation says how a field is written.
@@ -82,10 +82,10 @@ QByteArray wireContent(Coding &coding, const MessageField &field, const Datum &w
     if (former && wanted == *former)
         return coding.sourceOf(*former).toByteArray();
     const MessageField::Type type = writtenType(field, wanted);
-    const WireType wire = wireTypeOf(type);
+    const wire::Type stored = wireTypeOf(type);
     if (type == MessageField::Type::Message)
         return encodeMessage(coding, field.message, wanted, former);
-    if (wire == WireType::Counted)
+    if (stored == wire::Type::Length)
         return wanted.kind == Datum::Kind::Text ||
                        (wanted.kind == Datum::Kind::Bytes && type == MessageField::Type::Bytes)
                    ? wanted.bytes()
@@ -94,10 +94,11 @@ QByteArray wireContent(Coding &coding, const MessageField &field, const Datum &w
         wanted.kind == Datum::Kind::Text && named != field.enumerators.end())
         return varint(quint64(named->number));
     const auto bits =
-        wireBits(type, type != field.type && wire != WireType::Varint ? wanted.items[0] : wanted);
+        wireBits(type, type != field.type && stored != wire::Type::Varint ? wanted.items[0] : wanted);
     if (!bits)
         return coding.refuse(wanted);
-    return wire == WireType::Varint ? varint(*bits) : littleEndian(*bits, wire == WireType::Fixed32 ? 4 : 8);
+    return stored == wire::Type::Varint ? varint(*bits)
+                                        : littleEndian(*bits, stored == wire::Type::Fixed32 ? 4 : 8);
 }
 
 QByteArray wireElement(Coding &coding, const MessageType *type, quint32 number, const Datum &wanted,
@@ -120,22 +121,23 @@ QByteArrayList wireRecords(Coding &coding, const MessageType *type, quint32 numb
         return {wireElement(coding, type, number, wanted, change.former)};
     if (wanted.kind != (field.isMap ? Datum::Kind::Map : Datum::Kind::List))
         return {coding.refuse(wanted)};
-    const bool packs = field.isRepeated && wireTypeOf(field.type) != WireType::Counted &&
-                       (was ? was->type == WireType::Counted : field.isPacked);
+    const bool packs = field.isRepeated && wireTypeOf(field.type) != wire::Type::Length &&
+                       (was ? was->type == wire::Type::Length : field.isPacked);
     const auto formers = counterparts(wanted, change.former);
     QByteArrayList records;
     for (size_t i = 0; i < formers.size(); i += field.isMap ? 2 : 1) {
         if (field.isMap)
             records +=
-                wireRecord(number, WireType::Counted,
+                wireRecord(number, wire::Type::Length,
                            wireElement(coding, field.message, 1, wanted.items[i], formers[i]) +
                                wireElement(coding, field.message, 2, wanted.items[i + 1], formers[i + 1]));
         else
             records += packs ? wireContent(coding, field, wanted.items[i], formers[i])
                              : wireElement(coding, type, number, wanted.items[i], formers[i]);
     }
-    return packs && !records.isEmpty() ? QByteArrayList{wireRecord(number, WireType::Counted, records.join())}
-                                       : records;
+    return packs && !records.isEmpty()
+               ? QByteArrayList{wireRecord(number, wire::Type::Length, records.join())}
+               : records;
 }
 
 } // namespace
