@@ -2,8 +2,8 @@
 #include "core/values/formats/yaml.h"
 
 #include "core/text/yamlparser.h"
+#include "core/values/formats/configtext.h"
 #include "core/values/formats/formats.h"
-#include "core/values/jsonscanner.h"
 #include "core/values/notation.h"
 
 #include <QByteArrayView>
@@ -26,10 +26,7 @@ Datum plainScalar(const QByteArray &text)
 {
     if (text.isEmpty() || text == "~" || text == "null")
         return {};
-    if (text == "true" || text == "false")
-        return Datum::ofBoolean(text == "true");
-    Coding number(text);
-    return text[0] >= '-' && text[0] <= '9' && !checkJson(text) ? parseNotation(number) : Datum::ofText(text);
+    return inferredScalar(text);
 }
 
 /// An alias stays a name unless DecodingLimits::followsAliases is set. Even then it stays one if it has no
