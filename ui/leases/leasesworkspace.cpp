@@ -2,6 +2,7 @@
 #include "ui/leases/leasesworkspace.h"
 
 #include "core/base/chained.h"
+#include "core/base/printable.h"
 #include "core/keys/textfilter.h"
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
@@ -17,7 +18,8 @@
 #include "ui/text/storetext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/workspace/fieldsheet.h"
+#include "ui/widgets/palette.h"
+#include "ui/workspace/effectsheet.h"
 #include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 
@@ -26,6 +28,7 @@
 #include <QGuiApplication>
 #include <QHideEvent>
 #include <QKeySequence>
+#include <QLineEdit>
 #include <QShowEvent>
 
 #include <algorithm>
@@ -346,15 +349,21 @@ void LeasesWorkspace::renew()
 
 void LeasesWorkspace::askToAttach()
 {
-    auto *const sheet = new FieldSheet(
-        target(), QStringLiteral("attach"),
-        {.title = tr("Attach a key to the lease %1 in %2").arg(leaseText(currentId()), target().text()),
-         .label = tr("Ke&y"),
-         .consequence = tr("The key keeps its value, is detached from any other lease, and is deleted when "
-                           "this lease ends."),
-         .button = tr("Attach")});
-    connect(sheet, &FieldSheet::accepted, this,
-            [this, id = currentId()](const QByteArray &key) { setLease(key, LeaseChoice::attach(id)); });
+    auto *const sheet = new EffectSheet(target(), QStringLiteral("attach"), Sheet::Kind::Form);
+    sheet->setWords(tr("Attach a key to the lease %1 in %2").arg(leaseText(currentId()), target().text()),
+                    tr("Attach"));
+    QLineEdit *const key = sheet->addLine(tr("Ke&y"), "attachField");
+    key->setFont(monospaceFont());
+    sheet->showEffect([key] {
+        return EffectSheet::Effect{.text = tr("The key keeps its value, is detached from any other lease, "
+                                              "and is deleted when this lease ends."),
+                                   .problem = key->text().trimmed().isEmpty() ? tr("Fill in the field first.")
+                                                                              : QString(),
+                                   .isMinor = true};
+    });
+    connect(sheet, &EffectSheet::confirmed, this, [this, key, id = currentId()] {
+        setLease(fromPrintable(key->text().trimmed()), LeaseChoice::attach(id));
+    });
     sheets().present(sheet);
 }
 

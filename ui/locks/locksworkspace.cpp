@@ -2,6 +2,7 @@
 #include "ui/locks/locksworkspace.h"
 
 #include "core/base/chained.h"
+#include "core/base/printable.h"
 #include "core/commands/shellcommand.h"
 #include "core/coordination/lockobserver.h"
 #include "core/keys/textfilter.h"
@@ -14,13 +15,15 @@
 #include "ui/text/keytext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/workspace/fieldsheet.h"
+#include "ui/widgets/palette.h"
+#include "ui/workspace/effectsheet.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QKeySequence>
+#include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
 #include <QStringList>
@@ -424,15 +427,21 @@ void LocksWorkspace::askToAcquire(bool isElection, const ObservedLock *lock)
 void LocksWorkspace::askToProclaim()
 {
     const QPointer<LockClaim> claim = currentClaim();
-    auto *const sheet = new FieldSheet(
-        target(), QStringLiteral("proclaim"),
-        {.title = tr("Proclaim a value as the leader of “%1” in %2")
-                      .arg(shortName(claim->name()), target().text()),
-         .label = tr("V&alue"),
-         .consequence = tr("All observers of the election get the new value. This window stays the leader."),
-         .button = tr("Proclaim")},
-        claim->token());
-    connect(sheet, &FieldSheet::accepted, this, [this, claim](const QByteArray &value) {
+    auto *const sheet = new EffectSheet(target(), QStringLiteral("proclaim"), Sheet::Kind::Form);
+    sheet->setWords(
+        tr("Proclaim a value as the leader of “%1” in %2").arg(shortName(claim->name()), target().text()),
+        tr("Proclaim"));
+    QLineEdit *const field = sheet->addLine(tr("V&alue"), "proclaimField", printable(claim->token()));
+    field->setFont(monospaceFont());
+    field->selectAll();
+    sheet->showEffect([field] {
+        return EffectSheet::Effect{
+            .text = tr("All observers of the election get the new value. This window stays the leader."),
+            .problem = field->text().trimmed().isEmpty() ? tr("Fill in the field first.") : QString(),
+            .isMinor = true};
+    });
+    connect(sheet, &EffectSheet::confirmed, this, [this, claim, field] {
+        const QByteArray value = fromPrintable(field->text().trimmed());
         sheets().closeSheet();
         letFinish(claim ? claim->proclaim(value) : answered<Position>(Error{.kind = ErrorKind::Conflict}),
                   this, [this](const Result<Position> &result) {

@@ -27,8 +27,6 @@ etcdscope_room(
   environmentbadge.h
   environmentlook.cpp
   environmentlook.h
-  fieldsheet.cpp
-  fieldsheet.h
   finder.cpp
   finder.h
   formkeys.cpp

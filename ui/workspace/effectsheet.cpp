@@ -14,6 +14,7 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPushButton>
 
 #include <utility>
 
@@ -144,7 +145,7 @@ void EffectSheet::follow()
         m_danger->dismiss();
     else if (m_danger->isHidden() || m_danger->text() != alert)
         m_danger->showMessage(now.danger.isEmpty() ? Severity::Warning : Severity::Critical, alert);
-    now.danger.isEmpty() ? m_typedName->ask(writes() ? 1 : 0, {}) : m_typedName->askForName();
+    now.danger.isEmpty() ? m_typedName->ask(writes() && !now.isMinor ? 1 : 0, {}) : m_typedName->askForName();
     check();
 }
 

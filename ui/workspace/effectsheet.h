@@ -36,6 +36,7 @@ public:
         QString danger = {};     ///< the user has to type the cluster's name; in production always
         QString warning = {};    ///< stands out as a danger does, but needs no typing
         bool isChecking = false; ///< `problem` only says that a check has not ended, so an Enter waits for it
+        bool isMinor = false;    ///< without a danger, it needs no typing even in production
     };
 
     /// Besides those of Sheet, the object names of its parts are `name` + "Effect", "Problem", "Danger" and

@@ -32,7 +32,7 @@ private slots:
         const QByteArray wanted =
             "AboutDialog AccountPage AccountSheet AcquireSheet AlarmsPage BreakSheet BulkRunView "
             "ClusterBoard CommandPalette ComparePage ConnectionsPage CopyPage "
-            "DeleteSheet DifferencesPage EventPanel ExportPage FieldSheet FolderPage FormatDialog "
+            "DeleteSheet DifferencesPage EffectSheet EventPanel ExportPage FolderPage FormatDialog "
             "ResultTable "
             "GrantSheet HexView ImportDialog HistoryPage LeasePage LeasePanel LockPage LogPanel "
             "ManifestView MeasureSheet NamespacePage PlanView UsageBar UsageBreakdown "
