@@ -21,14 +21,11 @@ namespace etcdscope {
 TimeToLiveSheet::TimeToLiveSheet(KeySpace &keys, WriteTarget &target, const std::vector<QByteArray> &names)
     : EffectSheet(target, QStringLiteral("severalTtl"), Kind::Form)
     , m_keys(keys)
-    , m_field(new TimeToLiveField(true, this))
+    , m_field(addTimeToLive(tr("New &TTL"), "severalTtlField", 60, true))
     , m_reading(readKeys(keys.store(), names, {}, DeniedKeys::Fail))
     , m_problem(tr("Reading the keys…"))
 {
     setWords(tr("Set the TTL of %1 in %2").arg(keysText(qint64(names.size())), target.text()), tr("Set TTL"));
-    m_field->setSeconds(60);
-    addRow(tr("New &TTL"), "severalTtlField", m_field);
-    addField({}, m_field->makeEndNote());
     QPushButton *const stage = addStageButton(QStringLiteral("severalTtl"));
     connect(stage, &QPushButton::clicked, this, &TimeToLiveSheet::stageKeys);
     showEffect([this, stage] {
@@ -36,7 +33,6 @@ TimeToLiveSheet::TimeToLiveSheet(KeySpace &keys, WriteTarget &target, const std:
         stage->setEnabled(now.problem.isEmpty());
         return now;
     });
-    connect(m_field, &QComboBox::editTextChanged, this, &EffectSheet::follow);
     connect(this, &EffectSheet::confirmed, this, &TimeToLiveSheet::writeKeys);
     m_reading.then(this, [this, names](const Result<std::vector<Entry>> &entries) {
         checkKeys(entries, names);

@@ -1,8 +1,6 @@
 etcdscope_room(
   ui_leases
   SOURCES
-  grantsheet.cpp
-  grantsheet.h
   leasechart.cpp
   leasechart.h
   leasekeytable.cpp

@@ -7,7 +7,6 @@
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
 #include "core/store/lockrecipe.h"
-#include "ui/leases/grantsheet.h"
 #include "ui/leases/leasetext.h"
 #include "ui/leases/putbacksheet.h"
 #include "ui/leases/revokesheet.h"
@@ -20,10 +19,12 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/effectsheet.h"
+#include "ui/workspace/timetolivefield.h"
 #include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QHideEvent>
@@ -316,8 +317,24 @@ void LeasesWorkspace::sayFailed(const QString &text, const Error &error)
 
 void LeasesWorkspace::askToGrant()
 {
-    auto *const sheet = new GrantSheet(target());
-    connect(sheet, &GrantSheet::accepted, this, [this](qint64 seconds, qint64 id, bool keepsAlive) {
+    auto *const sheet = new EffectSheet(target(), QStringLiteral("grant"), Sheet::Kind::Form);
+    sheet->setWords(tr("Grant a lease in %1").arg(target().text()), tr("Grant"));
+    const TimeToLiveField *const timeToLive = sheet->addTimeToLive(tr("&TTL"), "grantTimeToLive", 60, false);
+    QLineEdit *const idField = sheet->addLine(tr("&ID (hex)"), "grantId", {}, tr("automatic"));
+    idField->setFont(monospaceFont());
+    const QCheckBox *const keep = sheet->addSwitch(tr("Keep &alive in this tab"), "grantKeep", false);
+    sheet->showEffect([timeToLive, idField] {
+        const bool isBadId =
+            !idField->text().trimmed().isEmpty() && readLease(idField->text()).value_or(0) <= 0;
+        return EffectSheet::Effect{
+            .problem = isBadId ? tr("The ID must be a hexadecimal number from 1 to 7fffffffffffffff.")
+                               : timeToLive->problem(),
+            .isMinor = true};
+    });
+    connect(sheet, &EffectSheet::confirmed, this, [this, timeToLive, idField, keep] {
+        const qint64 seconds = timeToLive->seconds().value_or(1);
+        const qint64 id = readLease(idField->text()).value_or(0); // 0 = any
+        const bool keepsAlive = keep->isChecked();
         sheets().closeSheet();
         letFinish(
             m_board.leases().grant(seconds, id), this, [this, keepsAlive](const Result<LeaseState> &lease) {

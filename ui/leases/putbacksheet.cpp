@@ -5,14 +5,10 @@
 #include "ui/text/keytext.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/taborder.h"
 #include "ui/workspace/timetolivefield.h"
 #include "ui/workspace/writetarget.h"
 
-#include <QComboBox>
 #include <QLabel>
-#include <QLineEdit>
-#include <QPushButton>
 
 #include <optional>
 
@@ -20,22 +16,24 @@ namespace etcdscope {
 
 PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &all, qint64 seconds,
                            const FormatRules &rules)
-    : Sheet(target, QStringLiteral("putBack"), Kind::Form)
+    : EffectSheet(target, QStringLiteral("putBack"), Kind::Form)
     , m_keys(new LeaseKeyTable(QStringLiteral("putBackKeys"), this))
-    , m_timeToLive(new TimeToLiveField(true, this))
+    , m_timeToLive(addTimeToLive(tr("&TTL"), "putBackTimeToLive",
+                                 seconds > 0 ? std::optional(seconds) : std::nullopt, true))
 {
     const LeaseContents contents = restorable(all);
-    title().setText(tr("Recreate %1 in %2?").arg(keysText(qint64(contents.entries.size())), target.text()));
-    confirmButton().setText(tr("Recreate"));
+    setWords(tr("Recreate %1 in %2?").arg(keysText(qint64(contents.entries.size())), target.text()),
+             tr("Recreate"));
+    showEffect([this] {
+        Effect effect{.problem = m_timeToLive->problem(), .isMinor = true};
+        if (m_timeToLive->seconds())
+            effect.text = tr("The keys get a new lease that is not kept alive. Existing keys are skipped.");
+        else if (effect.problem.isEmpty())
+            effect.text = tr("The keys will not expire. Existing keys are skipped.");
+        return effect;
+    });
     m_keys->setFormats(rules);
     m_keys->setContents(contents);
-    m_timeToLive->setObjectName(QStringLiteral("putBackTimeToLive"));
-    m_timeToLive->setSeconds(seconds > 0 ? std::optional(seconds) : std::nullopt);
-    m_timeToLive->lineEdit()->selectAll();
-    QLabel *const facts = makeSentences(QStringLiteral("putBackFacts"), this);
-    addField(tr("&TTL"), m_timeToLive);
-    addField({}, m_timeToLive->makeEndNote());
-    add(facts);
     add(m_keys);
     if (contents.entries.size() < all.entries.size()) {
         QLabel *const locks = makeSentences(QStringLiteral("putBackLocks"), this);
@@ -43,22 +41,6 @@ PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &all, qint64
         add(locks);
     }
     m_keys->list().fitToRows();
-    setFirstFocus(*this, m_timeToLive);
-
-    const auto changed = [this, facts] {
-        facts->setText(!objection().isEmpty() ? objection()
-                       : m_timeToLive->seconds()
-                           ? tr("The keys get a new lease that is not kept alive. Existing keys are skipped.")
-                           : tr("The keys will not expire. Existing keys are skipped."));
-        check();
-    };
-    connect(m_timeToLive, &QComboBox::editTextChanged, this, changed);
-    changed();
-}
-
-QString PutBackSheet::objection() const
-{
-    return m_timeToLive->problem();
 }
 
 void PutBackSheet::confirm()

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/coordination/leasecontents.h"
-#include "ui/workspace/sheet.h"
+#include "ui/workspace/effectsheet.h"
 
 #include <vector>
 
@@ -10,10 +10,9 @@ namespace etcdscope {
 
 class FormatRules;
 class LeaseKeyTable;
-class TimeToLiveField;
 
 /// Asks whether to create the keys of an ended lease again, and for how long.
-class PutBackSheet final : public Sheet
+class PutBackSheet final : public EffectSheet
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(PutBackSheet)
@@ -27,7 +26,6 @@ signals:
 
 protected:
     void confirm() override;
-    [[nodiscard]] QString objection() const override;
 
 private:
     LeaseKeyTable *m_keys;

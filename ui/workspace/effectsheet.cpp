@@ -9,6 +9,7 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/confirmationfield.h"
 #include "ui/workspace/prefixfield.h"
+#include "ui/workspace/timetolivefield.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -63,6 +64,18 @@ PrefixField *EffectSheet::addPrefix(const QString &label, const char *name, KeyS
     addField({}, field->note());
     m_lines += field;
     connect(field, &PrefixField::changed, this, &EffectSheet::follow);
+    return field;
+}
+
+TimeToLiveField *EffectSheet::addTimeToLive(const QString &label, const char *name,
+                                            std::optional<qint64> seconds, bool mayBeEmpty)
+{
+    auto *const field = new TimeToLiveField(mayBeEmpty, this);
+    field->setSeconds(seconds);
+    field->lineEdit()->selectAll();
+    addRow(label, name, field);
+    addField({}, field->makeEndNote());
+    connect(field, &QComboBox::editTextChanged, this, &EffectSheet::follow);
     return field;
 }
 

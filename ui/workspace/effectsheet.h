@@ -8,6 +8,7 @@
 #include <QWidget>
 
 #include <functional>
+#include <optional>
 
 class QCheckBox;
 class QComboBox;
@@ -19,6 +20,7 @@ namespace etcdscope {
 class MessageBar;
 class NoteLine;
 class PrefixField;
+class TimeToLiveField;
 
 /// A sheet that says what a change will do, and follows the fields and the cluster while it is open. It can
 /// stay open while the change is sent, so that nothing has to be typed again after a refusal.
@@ -59,6 +61,8 @@ public:
     QLineEdit *addLine(const QString &label, const char *name, const QString &text = {},
                        const QString &example = {});
     PrefixField *addPrefix(const QString &label, const char *name, KeySpace &keys, const QString &example);
+    TimeToLiveField *addTimeToLive(const QString &label, const char *name, std::optional<qint64> seconds,
+                                   bool mayBeEmpty);
     QComboBox *addChoice(const QString &label, const char *name, const QStringList &choices);
     QCheckBox *addSwitch(const QString &label, const char *name, bool isOn);
     /// Adds any other field. Call follow() when it changes.

@@ -34,7 +34,7 @@ private slots:
             "ClusterBoard CommandPalette ComparePage ConnectionsPage CopyPage "
             "DeleteSheet DifferencesPage EffectSheet EventPanel ExportPage FolderPage FormatDialog "
             "ResultTable "
-            "GrantSheet HexView ImportDialog HistoryPage LeasePage LeasePanel LockPage LogPanel "
+            "HexView ImportDialog HistoryPage LeasePage LeasePanel LockPage LogPanel "
             "ManifestView MeasureSheet NamespacePage PlanView UsageBar UsageBreakdown "
             "MemberPage MemberSheet ResolvePage NewKeyPage PermissionSheet PlanSheet ProfileForm "
             "PutBackSheet "
