@@ -28,7 +28,6 @@
 #include "ui/workspace/formkeys.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/question.h"
-#include "ui/workspace/stagekey.h"
 #include "ui/workspace/targetheader.h"
 #include "ui/workspace/timetolivefield.h"
 #include "ui/workspace/typedtext.h"
@@ -220,7 +219,7 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
     connect(m_key, &QLineEdit::returnPressed, m_value, &ValueEditor::focusViewer);
     connect(m_lease, &QLineEdit::returnPressed, m_value, &ValueEditor::focusViewer);
     m_stageButton->setObjectName(QStringLiteral("newKeyStage"));
-    new StageKey(*this, *m_stageButton);
+    addStageKey(*this, *m_stageButton);
     connect(m_stageButton, &QPushButton::clicked, this, &NewKeyPage::stage);
     connect(m_create, &QPushButton::clicked, this, [this] { create(true); });
     connect(m_cancel, &QPushButton::clicked, this, [this] {

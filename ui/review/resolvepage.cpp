@@ -29,7 +29,6 @@
 #include "ui/workspace/backbutton.h"
 #include "ui/workspace/formkeys.h"
 #include "ui/workspace/pageframe.h"
-#include "ui/workspace/stagekey.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -106,7 +105,7 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
     buildLayout();
     new FormKeys(*this, [this] { submitResolvedDraft(false); });
     m_result->installEventFilter(this);
-    new StageKey(*this, *m_stage);
+    addStageKey(*this, *m_stage);
     connect(m_secret, &SecretButton::maskingChanged, this, &ResolvePage::updateMasks);
     connect(m_result, &CodeEditor::commandRefused, this,
             [this](const QString &reason) { showHint(*m_result, reason); });

@@ -66,7 +66,6 @@ etcdscope_room(
   sheetstack.h
   stagedproblems.cpp
   stagedproblems.h
-  stagekey.h
   tablocation.cpp
   tablocation.h
   targetheader.cpp

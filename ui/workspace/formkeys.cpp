@@ -3,6 +3,7 @@
 
 #include "ui/workspace/question.h"
 
+#include <QAbstractButton>
 #include <QKeyEvent>
 #include <QWidget>
 
@@ -10,21 +11,10 @@
 
 namespace etcdscope {
 
-namespace {
-
-bool isSubmit(const QKeyEvent &event)
-{
-    const int key = event.key();
-    const auto modifiers = event.modifiers() & ~Qt::KeypadModifier;
-    return modifiers == Qt::ControlModifier &&
-           (key == Qt::Key_S || key == Qt::Key_Return || key == Qt::Key_Enter);
-}
-
-} // namespace
-
-FormKeys::FormKeys(QWidget &form, std::function<void()> submit)
+FormKeys::FormKeys(QWidget &form, std::function<void()> submit, const QList<QKeyCombination> &keys)
     : QObject(&form)
     , m_submit(std::move(submit))
+    , m_keys(keys)
 {
     form.installEventFilter(this);
 }
@@ -32,13 +22,24 @@ FormKeys::FormKeys(QWidget &form, std::function<void()> submit)
 /// Keys that a field does not use come to the form, which is around it.
 bool FormKeys::eventFilter(QObject *, QEvent *event)
 {
-    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
-    if (!isKey || !isSubmit(static_cast<const QKeyEvent &>(*event)))
+    if (event->type() != QEvent::ShortcutOverride && event->type() != QEvent::KeyPress)
+        return false;
+    const auto &key = static_cast<const QKeyEvent &>(*event);
+    if (!m_keys.contains(QKeyCombination(key.modifiers() & ~Qt::KeypadModifier, Qt::Key(key.key()))))
         return false;
     event->accept(); // the window may have a shortcut with this key
     if (event->type() == QEvent::KeyPress)
         m_submit();
     return true;
+}
+
+void addStageKey(QWidget &form, QAbstractButton &button)
+{
+    const auto stage = [&button] {
+        if (button.isVisible())
+            button.click();
+    };
+    new FormKeys(form, stage, {Qt::CTRL | Qt::SHIFT | Qt::Key_S});
 }
 
 void askToDiscard(QWidget &form, const std::function<void()> &discard)

@@ -16,7 +16,6 @@
 #include "ui/workspace/formkeys.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/problemlist.h"
-#include "ui/workspace/stagekey.h"
 #include "ui/workspace/targetheader.h"
 #include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
@@ -128,7 +127,7 @@ QPushButton *Sheet::addSideButton(const QString &text, const QString &name)
 QPushButton *Sheet::addStageButton(const QString &name)
 {
     QPushButton *const button = addSideButton(tr("Stage"), name + QStringLiteral("Stage"));
-    new StageKey(*this, *button);
+    addStageKey(*this, *button);
     button->setToolTip(tr("Stages this in Changes. Nothing is written yet."));
     return button;
 }

@@ -12,10 +12,10 @@
 #include "ui/widgets/patternfield.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/formkeys.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/prefixfield.h"
 #include "ui/workspace/problemlist.h"
-#include "ui/workspace/stagekey.h"
 
 #include <QCheckBox>
 #include <QGridLayout>
@@ -61,7 +61,7 @@ ReplacePage::ReplacePage(Link &link, QWidget *parent)
     m_problems->enableIgnoreMenu(m_keys.preferences(), m_keys.index().separator());
     m_problems->setContentsMargins(8, 6, 8, 6);
     setButtonRole(*m_stage, ButtonRole::Main);
-    new StageKey(*this, *m_stage);
+    addStageKey(*this, *m_stage);
     buildLayout();
     connectParts();
     updateStatus();
