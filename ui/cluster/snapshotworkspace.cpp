@@ -10,7 +10,7 @@
 #include "ui/datadir/memberfilespage.h"
 #include "ui/datadir/quorumguide.h"
 #include "ui/datadir/restorecommandsview.h"
-#include "ui/datadir/savesnapshot.h"
+#include "ui/datadir/savesnapshotdialog.h"
 #include "ui/datadir/statuspanel.h"
 #include "ui/datadir/whattodopage.h"
 #include "ui/objects/objectchecktool.h"

@@ -26,8 +26,6 @@ etcdscope_room(
   restorecommandsview.h
   restoresteptext.cpp
   restoresteptext.h
-  savesnapshot.cpp
-  savesnapshot.h
   savesnapshotdialog.cpp
   savesnapshotdialog.h
   sentences.h

@@ -6,6 +6,7 @@
 #include "core/datadir/lonefile.h"
 #include "core/datadir/memberfiles.h"
 #include "core/datadir/snapshotsaving.h"
+#include "core/session/session.h"
 #include "ui/datadir/restorecommandsview.h"
 #include "ui/datadir/sentences.h"
 #include "ui/text/datadir/losstext.h"
@@ -371,6 +372,18 @@ void SaveSnapshotDialog::showSaved()
     m_close->setDefault(true);
     resize(QSize(900, 660).boundedTo(screen()->availableSize() - QSize(32, 64)));
     move(parentWidget()->window()->frameGeometry().center() - rect().center());
+}
+
+void saveAsSnapshot(OpenTabs &openTabs, Session &session, QWidget *parent)
+{
+    auto *dialog = parent->findChild<SaveSnapshotDialog *>(QString(), Qt::FindDirectChildrenOnly);
+    if (!dialog) {
+        dialog = new SaveSnapshotDialog(openTabs, *session.snapshot(), session.jobs(), parent);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+    }
+    dialog->show();
+    dialog->raise();
+    dialog->activateWindow();
 }
 
 } // namespace etcdscope

@@ -19,6 +19,7 @@ class JobList;
 class MessageBar;
 class OpenTabs;
 class RestoreCommandsView;
+class Session;
 class SnapshotInfo;
 class SnapshotSaving;
 struct MemberFiles;
@@ -70,5 +71,9 @@ private:
     QString m_path;
     QPointer<SnapshotSaving> m_saving; // owned by m_jobs
 };
+
+/// Opens the dialog Save as Snapshot, which is not modal, or raises the one that `parent` has.
+/// `session` is that of a data directory, a database or a snapshot.
+void saveAsSnapshot(OpenTabs &openTabs, Session &session, QWidget *parent);
 
 } // namespace etcdscope

@@ -6,7 +6,6 @@
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/viewaudit.h"
 #include "ui/datadir/restorecommandsview.h"
-#include "ui/datadir/savesnapshot.h"
 #include "ui/datadir/savesnapshotdialog.h"
 #include "ui/window/closing.h"
 #include "ui/window/sessionview.h"
