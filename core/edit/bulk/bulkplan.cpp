@@ -57,10 +57,8 @@ void BulkPlan::append(QByteArrayView key, QByteArrayView value, const EntryBatch
     m_directories += item.kind == Entry::Kind::Directory ? 1 : 0;
     m_hasValues = m_hasValues && keepValue;
     m_hasUnknownLeases |= !item.lease.isKnown();
-    if (item.lease.idIfKnown() != 0) {
+    if (item.lease.idIfKnown() != 0)
         ++m_leasedKeys;
-        m_leases.insert(item.lease.stored());
-    }
 }
 
 void BulkPlan::dropValues()

@@ -5,8 +5,6 @@
 #include "core/edit/bulk/bulkscope.h"
 #include "core/store/entry.h"
 
-#include <QSet>
-
 #include <array>
 #include <memory>
 #include <vector>
@@ -74,8 +72,6 @@ public:
     [[nodiscard]] bool isDirectory(quint32 i) const { return at(i).kind == Entry::Kind::Directory; }
     /// How many of the keys are directories.
     [[nodiscard]] quint32 directories() const { return m_directories; }
-    /// How many different leases the keys have.
-    [[nodiscard]] qint64 leases() const { return m_leases.size(); }
 
 private:
     static constexpr quint32 pieceSize = 8'192;
@@ -106,7 +102,6 @@ private:
     bool m_hasUnknownLeases = false;
     qint64 m_leasedKeys = 0;
     quint32 m_directories = 0;
-    QSet<qint64> m_leases;
 };
 
 } // namespace etcdscope

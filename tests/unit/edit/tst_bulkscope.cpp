@@ -150,7 +150,7 @@ void TestBulkScope::planFindsItsKeys()
     QCOMPARE(plan.lowerBound("124690"), quint32(12'345));
     QCOMPARE(plan.lowerBound("124691"), quint32(12'346));
     QCOMPARE(plan.lowerBound("9"), quint32(20'000));
-    QCOMPARE(plan.leases(), 2);
+    QCOMPARE(plan.leasedKeys(), 13'333);
 }
 
 void TestBulkScope::valuesCanBeDropped()
