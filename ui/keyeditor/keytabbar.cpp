@@ -97,13 +97,6 @@ QList<KeyTab> KeyTabBar::pinnedTabs() const
     return pinned;
 }
 
-QByteArrayList KeyTabBar::pinnedKeys() const
-{
-    QByteArrayList pinned = keys();
-    pinned.removeOne(previewKey());
-    return pinned;
-}
-
 bool KeyTabBar::isEdited(const KeyTab &tab) const
 {
     return !tab.isFolder && m_keys.drafts().contains(tab.name);

@@ -44,7 +44,6 @@ public:
     [[nodiscard]] QList<KeyTab> tabs() const;
     [[nodiscard]] QByteArrayList keys() const; ///< without the folders
     [[nodiscard]] QList<KeyTab> pinnedTabs() const;
-    [[nodiscard]] QByteArrayList pinnedKeys() const;
     [[nodiscard]] QByteArray previewKey() const { return m_preview.isFolder ? QByteArray() : m_preview.name; }
 
     /// Makes the tab current. What has none yet gets the preview tab, or a pinned tab if it is edited.

@@ -81,7 +81,7 @@ private slots:
         bar().pin(bar().current());
         m_f->select("/b/db");
         QCOMPARE(bar().count(), 3);
-        QCOMPARE(bar().pinnedKeys().join(' '), "/a/db");
+        QCOMPARE(pinnedKeys().join(' '), "/a/db");
         QTest::mouseClick(&bar(), Qt::LeftButton, {}, bar().tabRect(1).topLeft() + QPoint(8, 8));
         QVERIFY(m_f->find<QWidget>("folderPage")->isVisible());
         QTest::mouseClick(&bar(), Qt::MiddleButton, {}, bar().tabRect(1).center());
@@ -293,7 +293,7 @@ private slots:
         m_f->type(u"/a/new"_s);
         QTRY_VERIFY(m_f->find<QWidget>("renameConfirm")->isEnabled());
         m_f->press(Qt::Key_Return);
-        QTRY_COMPARE(bar().pinnedKeys().join(' '), "/a/new /b/db");
+        QTRY_COMPARE(pinnedKeys().join(' '), "/a/new /b/db");
         QCOMPARE(m_f->keys->drafts().find("/a/new")->value, "two");
     }
 
@@ -389,6 +389,12 @@ private slots:
 
 private:
     [[nodiscard]] KeyTabBar &bar() const { return *m_f->find<KeyTabBar>("keyTabs"); }
+    [[nodiscard]] QByteArrayList pinnedKeys() const
+    {
+        QByteArrayList pinned = bar().keys();
+        pinned.removeOne(bar().previewKey());
+        return pinned;
+    }
     void edit(const QByteArray &key, const QString &text)
     {
         m_f->select(key);

@@ -168,6 +168,12 @@ private:
 
     [[nodiscard]] KeysWorkspace &workspace() const { return *w->view->findChild<KeysWorkspace *>(); }
     [[nodiscard]] KeyTabBar &bar() const { return *w->view->findChild<KeyTabBar *>(); }
+    [[nodiscard]] QByteArrayList pinnedKeys() const
+    {
+        QByteArrayList pinned = bar().keys();
+        pinned.removeOne(bar().previewKey());
+        return pinned;
+    }
     [[nodiscard]] bool unstage(const QByteArray &key) const
     {
         return w->trigger("view.changes") && w->select("stageList", key) && w->trigger("changes.drop");
@@ -184,12 +190,12 @@ private:
     void restart()
     {
         const QJsonObject state = w ? workspace().saveState() : QJsonObject();
-        const QByteArrayList tabs = w ? bar().pinnedKeys() : QByteArrayList();
+        const QByteArrayList tabs = w ? pinnedKeys() : QByteArrayList();
         w.reset();
         QThreadPool::globalInstance()->waitForDone();
         open();
         workspace().restoreState(state);
-        QCOMPARE(bar().pinnedKeys(), tabs);
+        QCOMPARE(pinnedKeys(), tabs);
         new WorkShelf(*w->view, m_folder->path());
         emit w->view->session().statusChanged();
         ETCDSCOPE_SOON(keys().drafts().isKept() && keys().feed().state() == LiveFeed::State::Live);
