@@ -42,7 +42,6 @@ void WordSearch::start(const KeyPattern &pattern)
 {
     const QString &text = pattern.text;
     m_slicer.cancel();
-    m_text = text;
     m_phrase = KeyMatcher({.text = text});
     m_hits.clear();
     m_next.clear();

@@ -28,7 +28,6 @@ public:
     /// Cancels the previous search. The text is in printable form, and case is ignored. Blank finds nothing.
     /// Starts a search for a wildcard pattern. The text of any other kind of pattern is split into words.
     void start(const KeyPattern &pattern);
-    [[nodiscard]] const QString &text() const { return m_text; }
     [[nodiscard]] bool isActive() const { return m_slicer.isActive(); }
     [[nodiscard]] const std::vector<KeyHit> &hits() const { return m_hits; } ///< the best first
 
@@ -44,7 +43,6 @@ private:
     KeyIndex &m_index;
     const size_t m_maxHits;
     Slicer m_slicer;
-    QString m_text;
     KeyMatcher m_phrase; // the whole text; a key that contains it, with its spaces, ranks higher
     std::vector<KeyMatcher> m_words;
     std::vector<KeyHit> m_hits;
