@@ -28,32 +28,6 @@ namespace {
 constexpr QLatin1String queueName("messageQueue");
 constexpr const char *showsAllProperty = "showsAllMessages";
 
-Tone toneOf(Severity severity)
-{
-    switch (severity) {
-    case Severity::Note:
-        return Tone::Information;
-    case Severity::Warning:
-        return Tone::Warning;
-    case Severity::Critical:
-        return Tone::Error;
-    }
-    return Tone::Information;
-}
-
-Glyph glyphOf(Severity severity)
-{
-    switch (severity) {
-    case Severity::Note:
-        return Glyph::Information;
-    case Severity::Warning:
-        return Glyph::Warning;
-    case Severity::Critical:
-        return Glyph::Error;
-    }
-    return Glyph::Information;
-}
-
 } // namespace
 
 /// The visible bars of one page.
@@ -278,7 +252,7 @@ void MessageBar::hideEvent(QHideEvent *)
 void MessageBar::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    const Tone tone = toneOf(m_severity);
+    const Tone tone = severityTone(m_severity);
     const QColor edge = toneText(palette(), tone, QPalette::Window);
     painter.fillRect(rect(), toneBackground(palette(), tone, QPalette::Window));
     painter.fillRect(QRect(0, height() - 1, width(), 1),
@@ -320,7 +294,8 @@ void MessageBar::clearButtons()
 void MessageBar::updateLook()
 {
     const int size = style()->pixelMetric(QStyle::PM_SmallIconSize, nullptr, this);
-    m_icon->setPixmap(glyphIcon(glyphOf(m_severity)).pixmap(QSize(size, size), devicePixelRatioF()));
+    m_icon->setPixmap(
+        glyphIcon(statusGlyph(severityTone(m_severity))).pixmap(QSize(size, size), devicePixelRatioF()));
     m_close->setIcon(glyphIcon(Glyph::Close));
     update();
 }
