@@ -140,10 +140,7 @@ void QuorumGuide::showPage(int page)
         const SurvivorComparison &comparison = m_survivors->comparison();
         const Survivor &survivor = comparison.survivors[*chosen];
         m_title->setText(tr("Recover from %1").arg(SurvivorText::name(survivor)));
-        if (const QString warning = SurvivorText::warning(comparison, *chosen); warning.isEmpty())
-            m_warning->dismiss();
-        else
-            m_warning->showMessage(Severity::Warning, warning);
+        m_warning->setMessage(Severity::Warning, SurvivorText::warning(comparison, *chosen));
         const bool hasOwnList = survivor.flaw == Survivor::Flaw::OtherCluster || comparison.isSplit;
         m_path = survivor.path;
         m_task = {.goal =

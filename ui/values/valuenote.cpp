@@ -65,10 +65,7 @@ void ValueNote::update(const ValueViewer &viewer, bool isLocked, const DecodedVa
 
 void ValueNote::sayOfCredential(const CredentialText &credential)
 {
-    if (credential.note.isEmpty())
-        m_bar.dismiss();
-    else if (m_bar.isHidden() || m_bar.text() != credential.note)
-        m_bar.showMessage(credential.isWarning ? Severity::Warning : Severity::Note, credential.note);
+    m_bar.setMessage(credential.isWarning ? Severity::Warning : Severity::Note, credential.note);
 }
 
 /// False when the bar says just that already, with its buttons.

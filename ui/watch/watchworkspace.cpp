@@ -59,15 +59,6 @@ MessageBar *newWatchNotice(const QString &name, QWidget *parent)
     return notice;
 }
 
-/// An empty text hides the notice. The same text is not announced again.
-void setWatchNotice(MessageBar &notice, Severity severity, const QString &text)
-{
-    if (text.isEmpty())
-        notice.dismiss();
-    else if (notice.isHidden() || notice.text() != text)
-        notice.showMessage(severity, text);
-}
-
 bool watchHasSecret(const Watcher::Options &options, const Session &session)
 {
     return Query(options.query)
@@ -418,12 +409,12 @@ void WatchWorkspace::follow()
     const auto troubled = std::ranges::find_if(m_sources, [source](const auto &one) {
         return (!source || source == one.second.get()) && !SourceText::problem(*one.second).isEmpty();
     });
-    setWatchNotice(*m_problem, Severity::Warning,
-                   troubled == m_sources.end() ? QString() : SourceText::problem(*troubled->second));
-    setWatchNotice(*m_recording, Severity::Note,
-                   m_recorder
-                       ? tr("Recording all watches in %1").arg(QDir::toNativeSeparators(m_recorder->path()))
-                       : QString());
+    m_problem->setMessage(Severity::Warning,
+                          troubled == m_sources.end() ? QString() : SourceText::problem(*troubled->second));
+    m_recording->setMessage(
+        Severity::Note,
+        m_recorder ? tr("Recording all watches in %1").arg(QDir::toNativeSeparators(m_recorder->path()))
+                   : QString());
     if (m_recorder) // in the text, a screen reader would speak each new count
         m_recording->setToolTip(
             plainToolTip(EventPanel::tr("%Ln event(s)", nullptr, int(m_recorder->progress()))));

@@ -194,6 +194,14 @@ void MessageBar::showMessage(Severity severity, const QString &text, const QStri
     announce(*this, accessibleName());
 }
 
+void MessageBar::setMessage(Severity severity, const QString &text)
+{
+    if (text.isEmpty())
+        dismiss();
+    else if (isHidden() || text != m_text->text() || severity != m_severity)
+        showMessage(severity, text);
+}
+
 void MessageBar::updateText(const QString &text)
 {
     m_text->setText(text);

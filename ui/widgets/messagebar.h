@@ -38,6 +38,10 @@ public:
     /// shown in the tooltip.
     void showMessage(Severity severity, const QString &text, const QString &details = {});
 
+    /// For a message that lasts as long as its cause. An empty text hides the bar, and a message that is
+    /// shown already is not announced again.
+    void setMessage(Severity severity, const QString &text);
+
     /// Changes the text of the current message, for example a figure in it. The message keeps its buttons and
     /// its turn, and is not announced again.
     void updateText(const QString &text);
