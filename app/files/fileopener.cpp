@@ -18,6 +18,7 @@
 #include "ui/text/snapshotfaultsentence.h"
 #include "ui/timeline/logbar.h"
 #include "ui/watch/watchworkspace.h"
+#include "ui/widgets/filefield.h"
 #include "ui/window/decryptionaction.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
@@ -29,7 +30,6 @@
 #include <QClipboard>
 #include <QDir>
 #include <QDropEvent>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QGuiApplication>
 #include <QKeyEvent>
@@ -179,10 +179,10 @@ bool FileOpener::eventFilter(QObject *watched, QEvent *event)
 
 void FileOpener::showFileDialog(bool forFolder)
 {
-    auto *const dialog = new QFileDialog(&m_window, forFolder ? tr("Open Folder") : tr("Open File"));
+    QFileDialog *const dialog =
+        newFileDialog(&m_window, forFolder ? tr("Open Folder") : tr("Open File"),
+                      forFolder ? QFileDialog::Directory : QFileDialog::ExistingFiles);
     dialog->setObjectName(QStringLiteral("fileDialog"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(forFolder ? QFileDialog::Directory : QFileDialog::ExistingFiles);
     dialog->setOption(QFileDialog::ShowDirsOnly, forFolder);
     connect(dialog, &QFileDialog::fileSelected, this, &FileOpener::open);
     connect(dialog, &QFileDialog::filesSelected, this, [this](const QStringList &paths) {

@@ -10,7 +10,6 @@
 
 #include <QComboBox>
 #include <QDropEvent>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QLineEdit>
 #include <QMimeData>
@@ -171,10 +170,8 @@ bool CertificateFields::eventFilter(QObject *watched, QEvent *event)
 
 void CertificateFields::chooseFolder()
 {
-    auto *const dialog = new QFileDialog(m_folder, tr("Certificate Folder"));
+    QFileDialog *const dialog = newFileDialog(m_folder, tr("Certificate Folder"), QFileDialog::Directory);
     dialog->setObjectName(QStringLiteral("form.files"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::Directory);
     connect(dialog, &QFileDialog::fileSelected, this,
             [this](const QString &folder) { searchForCertificates({folder}); });
     dialog->open();

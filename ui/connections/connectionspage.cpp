@@ -8,6 +8,7 @@
 #include "ui/text/connections/profiletext.h"
 #include "ui/text/errortext.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/widgets/filefield.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/menusection.h"
@@ -15,7 +16,6 @@
 #include "ui/workspace/savepath.h"
 
 #include <QDir>
-#include <QFileDialog>
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
@@ -378,11 +378,10 @@ void ConnectionsPage::exportSelected()
 {
     const QList<QUuid> ids =
         m_tree->selectedProfiles().size() > 1 ? m_tree->selectedProfiles() : QList<QUuid>();
-    auto *dialog = new QFileDialog(this, ids.isEmpty() ? tr("Export All Connections")
-                                                       : tr("Export Selected Connections"));
+    QFileDialog *const dialog =
+        newFileDialog(this, ids.isEmpty() ? tr("Export All Connections") : tr("Export Selected Connections"),
+                      QFileDialog::AnyFile);
     dialog->setObjectName(QStringLiteral("connections.files"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setNameFilters({tr("Connections (*.json)"), tr("All files (*)")});
     dialog->setDefaultSuffix(QStringLiteral("json"));
     dialog->selectFile(QStringLiteral("etcdscope-connections.json"));

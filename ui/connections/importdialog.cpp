@@ -7,6 +7,7 @@
 #include "ui/text/connections/importtext.h"
 #include "ui/text/textfaultsentence.h"
 #include "ui/widgets/charsetbox.h"
+#include "ui/widgets/filefield.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
@@ -17,7 +18,6 @@
 #include "ui/workspace/formkeys.h"
 
 #include <QBoxLayout>
-#include <QFileDialog>
 #include <QJsonDocument>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -280,10 +280,8 @@ void ImportDialog::show(const ProfileImport &read)
 
 void ImportDialog::chooseFile()
 {
-    auto *dialog = new QFileDialog(this, tr("Import Connections"));
+    QFileDialog *const dialog = newFileDialog(this, tr("Import Connections"), QFileDialog::ExistingFile);
     dialog->setObjectName(QStringLiteral("import.files"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
     dialog->setNameFilters({tr("All files (*)"), tr("Connections (*.json)")});
     connect(dialog, &QFileDialog::fileSelected, this, &ImportDialog::takePath);
     dialog->open();

@@ -8,13 +8,13 @@
 #include "ui/datadir/savesnapshotdialog.h"
 #include "ui/datadir/survivorspage.h"
 #include "ui/datadir/survivortext.h"
+#include "ui/widgets/filefield.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/question.h"
 
-#include <QFileDialog>
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
@@ -183,9 +183,8 @@ void QuorumGuide::readOrAskForDataDirectory()
 {
     if (!m_path.isEmpty())
         return readFiles(m_path);
-    auto *const dialog = new QFileDialog(this, tr("Open Survivor's Data Directory"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::Directory);
+    QFileDialog *const dialog =
+        newFileDialog(this, tr("Open Survivor's Data Directory"), QFileDialog::Directory);
     connect(dialog, &QFileDialog::fileSelected, this, &QuorumGuide::readFiles);
     dialog->open();
 }

@@ -13,6 +13,7 @@
 #include "ui/text/datadir/membertext.h"
 #include "ui/text/datadir/savetext.h"
 #include "ui/text/format.h"
+#include "ui/widgets/filefield.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
@@ -24,7 +25,6 @@
 #include <QDialogButtonBox>
 #include <QDir>
 #include <QEvent>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QGroupBox>
 #include <QLabel>
@@ -270,9 +270,7 @@ void SaveSnapshotDialog::chooseFile()
                          : m_keys->checkedId() == int(RecoveryChoice::Keys::Both)
                              ? u"salvaged-with-uncertain"_s
                              : u"salvaged"_s;
-    auto *const dialog = new QFileDialog(this, tr("Save as Snapshot"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    QFileDialog *const dialog = newFileDialog(this, tr("Save as Snapshot"), QFileDialog::AnyFile);
     dialog->setDefaultSuffix(u"db"_s);
     dialog->selectFile(u"%1-r%2.db"_s.arg(kind).arg(revision));
     onFileNameChosen(*dialog, this, [this](const QString &path) { save(path); });

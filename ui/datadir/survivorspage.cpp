@@ -9,6 +9,7 @@
 #include "ui/datadir/survivortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/widgets/filefield.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
@@ -19,7 +20,6 @@
 
 #include <QAction>
 #include <QDir>
-#include <QFileDialog>
 #include <QLabel>
 #include <QMenu>
 #include <QProgressBar>
@@ -178,10 +178,9 @@ std::optional<size_t> SurvivorsPage::rowOf(const QByteArray &id) const
 
 void SurvivorsPage::chooseFilesToAdd(bool isFolder)
 {
-    auto *const dialog =
-        new QFileDialog(this, isFolder ? tr("Add Data Directory") : tr("Add Data Directory Archive"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(isFolder ? QFileDialog::Directory : QFileDialog::ExistingFiles);
+    QFileDialog *const dialog =
+        newFileDialog(this, isFolder ? tr("Add Data Directory") : tr("Add Data Directory Archive"),
+                      isFolder ? QFileDialog::Directory : QFileDialog::ExistingFiles);
     dialog->setOption(QFileDialog::ReadOnly);
     connect(dialog, &QFileDialog::filesSelected, this, [this](const QStringList &paths) {
         m_message->dismiss();

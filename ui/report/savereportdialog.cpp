@@ -12,6 +12,7 @@
 #include "ui/text/report/reporthtml.h"
 #include "ui/text/report/reportmarkdown.h"
 #include "ui/text/report/reportoutput.h"
+#include "ui/widgets/filefield.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/messagebar.h"
@@ -21,7 +22,6 @@
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QDir>
-#include <QFileDialog>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
@@ -171,9 +171,7 @@ void SaveReportDialog::updatePreview()
 void SaveReportDialog::chooseFile()
 {
     const QString ending = isHtml() ? u"html"_s : u"md"_s;
-    auto *const dialog = new QFileDialog(this, tr("Save Report"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    QFileDialog *const dialog = newFileDialog(this, tr("Save Report"), QFileDialog::AnyFile);
     dialog->setDefaultSuffix(ending);
     dialog->selectFile(
         u"etcd-report-%1.%2"_s.arg(m_facts.time.toLocalTime().toString(u"yyyy-MM-dd-HHmm"), ending));

@@ -5,6 +5,7 @@
 #include "ui/text/textfaultsentence.h"
 #include "ui/text/timeline/eventtext.h"
 #include "ui/timeline/logdialog.h"
+#include "ui/widgets/filefield.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/menubutton.h"
@@ -14,7 +15,6 @@
 
 #include <QAction>
 #include <QClipboard>
-#include <QFileDialog>
 #include <QFrame>
 #include <QGuiApplication>
 #include <QMenu>
@@ -139,10 +139,8 @@ void LogBar::setLogsOfOtherClusters(const QStringList &paths)
 
 void LogBar::chooseFiles()
 {
-    auto *const dialog = new QFileDialog(this, tr("Add Log Files"));
+    QFileDialog *const dialog = newFileDialog(this, tr("Add Log Files"), QFileDialog::ExistingFiles);
     dialog->setObjectName(u"logFileDialog"_s);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFiles);
     connect(dialog, &QFileDialog::filesSelected, &m_logs, &LogSet::addFiles);
     dialog->open();
 }

@@ -6,12 +6,12 @@
 #include "ui/transfer/openplaces.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
+#include "ui/widgets/filefield.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/transferrequest.h"
 
 #include <QComboBox>
-#include <QFileDialog>
 #include <QPushButton>
 
 #include <memory>
@@ -57,9 +57,7 @@ void CopyPage::presentRestore(const TransferRequest &request)
 
 void CopyPage::askForSnapshot()
 {
-    auto *const dialog = new QFileDialog(this, tr("Open Snapshot"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
+    QFileDialog *const dialog = newFileDialog(this, tr("Open Snapshot"), QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, &CopyPage::snapshotRequested);
     dialog->open();
 }

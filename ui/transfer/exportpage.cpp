@@ -20,6 +20,7 @@
 #include "ui/transfer/transfertext.h"
 #include "ui/values/exittext.h"
 #include "ui/widgets/card.h"
+#include "ui/widgets/filefield.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
@@ -35,7 +36,6 @@
 
 #include <QComboBox>
 #include <QDir>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QKeyEvent>
 #include <QLabel>
@@ -339,14 +339,12 @@ void ExportPage::askForFile()
 {
     const QLatin1String ending(offeredFormats()[m_format->currentIndex()].ending);
     const QByteArray prefix = m_source->prefix();
-    auto *const dialog =
-        new QFileDialog(this, tr("Export Keys"), m_path.isEmpty() ? QString() : QFileInfo(m_path).path());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    QFileDialog *const dialog =
+        newFileDialog(this, tr("Export Keys"), isToFolder() ? QFileDialog::Directory : QFileDialog::AnyFile,
+                      m_path.isEmpty() ? QString() : QFileInfo(m_path).path());
     if (isToFolder()) {
-        dialog->setFileMode(QFileDialog::Directory);
         dialog->setOption(QFileDialog::ShowDirsOnly);
     } else {
-        dialog->setAcceptMode(QFileDialog::AcceptSave);
         const QString stem = prefix.size() < 2 ? QStringLiteral("keys")
                                                : safeFileName(prefix, m_source->keys()->index().separator());
         proposeFileName(*dialog, salvagedFileName(stem + u'.' + ending,

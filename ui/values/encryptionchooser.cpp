@@ -4,6 +4,7 @@
 #include "core/preferences/preferences.h"
 #include "core/values/encryption.h"
 #include "ui/text/encryptiontext.h"
+#include "ui/widgets/filefield.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
@@ -11,7 +12,6 @@
 #include "ui/widgets/plaintext.h"
 
 #include <QDir>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QLabel>
 #include <QMenu>
@@ -92,11 +92,10 @@ void EncryptionChooser::refresh()
 void askForEncryptionFile(Preferences &preferences, QWidget &parent)
 {
     const QString &former = preferences.encryptionFile().path;
-    auto *const dialog = new QFileDialog(&parent, EncryptionChooser::tr("Open EncryptionConfiguration"),
-                                         former.isEmpty() ? QString() : QFileInfo(former).path());
+    QFileDialog *const dialog =
+        newFileDialog(&parent, EncryptionChooser::tr("Open EncryptionConfiguration"),
+                      QFileDialog::ExistingFile, former.isEmpty() ? QString() : QFileInfo(former).path());
     dialog->setObjectName(QStringLiteral("encryptionFileDialog"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
     QObject::connect(dialog, &QFileDialog::fileSelected, &preferences, &Preferences::chooseEncryptionFile);
     dialog->open();
 }

@@ -9,7 +9,6 @@
 #include <QBoxLayout>
 #include <QDir>
 #include <QDropEvent>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QLineEdit>
 #include <QMimeData>
@@ -27,6 +26,17 @@ QString fileIn(const QMimeData &data)
 }
 
 } // namespace
+
+QFileDialog *newFileDialog(QWidget *parent, const QString &title, QFileDialog::FileMode mode,
+                           const QString &folder)
+{
+    auto *const dialog = new QFileDialog(parent, title, folder);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(mode);
+    if (mode == QFileDialog::AnyFile)
+        dialog->setAcceptMode(QFileDialog::AcceptSave);
+    return dialog;
+}
 
 FileField::FileField(const char *objectName, const QString &accessibleName, QWidget *parent, Kind kind)
     : QWidget(parent)
@@ -87,10 +97,10 @@ bool FileField::eventFilter(QObject *watched, QEvent *event)
 
 void FileField::browse()
 {
-    auto *dialog = new QFileDialog(this, m_line->accessibleName());
+    QFileDialog *const dialog =
+        newFileDialog(this, m_line->accessibleName(),
+                      m_kind == Kind::Folder ? QFileDialog::Directory : QFileDialog::ExistingFile);
     dialog->setObjectName(QStringLiteral("form.files"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(m_kind == Kind::Folder ? QFileDialog::Directory : QFileDialog::ExistingFile);
     dialog->setOption(QFileDialog::ShowDirsOnly, m_kind == Kind::Folder);
     if (m_kind == Kind::Certificate)
         dialog->setNameFilters(

@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <QWidget>
+#include <QFileDialog>
 
 class QLineEdit;
 class QToolButton;
 
 namespace etcdscope {
+
+/// Makes a dialog that deletes itself when it is closed. With QFileDialog::AnyFile, it asks where to save.
+/// The caller opens it.
+[[nodiscard]] QFileDialog *newFileDialog(QWidget *parent, const QString &title, QFileDialog::FileMode mode,
+                                         const QString &folder = {});
 
 /// A field for the name of an existing file or folder. The user can type the name, choose the file, or drop
 /// it here from a file manager.

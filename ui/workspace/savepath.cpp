@@ -4,12 +4,12 @@
 #include "core/session/session.h"
 #include "core/store/snapshotinfo.h"
 #include "ui/text/datadir/savetext.h"
+#include "ui/widgets/filefield.h"
 #include "ui/workspace/opentabs.h"
 #include "ui/workspace/question.h"
 
 #include <QCoreApplication>
 #include <QDir>
-#include <QFileDialog>
 #include <QFileInfo>
 
 #include <utility>
@@ -23,12 +23,10 @@ struct SavePathText
     Q_DECLARE_TR_FUNCTIONS(SavePath)
 };
 
-QFileDialog &newFileDialog(QWidget *parent, const QString &title)
+QFileDialog &namedFileDialog(QWidget *parent, const QString &title, QFileDialog::FileMode mode)
 {
-    auto *const dialog = new QFileDialog(parent, title);
+    QFileDialog *const dialog = newFileDialog(parent, title, mode);
     dialog->setObjectName(QStringLiteral("fileDialog"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
     return *dialog;
 }
 
@@ -95,7 +93,7 @@ void onSavePathChosen(OpenTabs &openTabs, QFileDialog &dialog, QObject *context,
 void askForFile(OpenTabs &openTabs, QWidget *parent, const QString &title, const QString &suggestedName,
                 const std::function<void(const QString &path)> &chosen)
 {
-    QFileDialog &dialog = newFileDialog(parent, title);
+    QFileDialog &dialog = namedFileDialog(parent, title, QFileDialog::AnyFile);
     proposeFileName(dialog, suggestedName);
     onSavePathChosen(openTabs, dialog, parent, chosen);
     dialog.open();
@@ -104,10 +102,9 @@ void askForFile(OpenTabs &openTabs, QWidget *parent, const QString &title, const
 void askForValueFile(OpenTabs &openTabs, QWidget *parent, const QString &title, const QString &suggestedName,
                      const std::function<void(const QString &path)> &chosen)
 {
-    QFileDialog &dialog = newFileDialog(parent, title);
+    QFileDialog &dialog = namedFileDialog(
+        parent, title, suggestedName.isEmpty() ? QFileDialog::ExistingFile : QFileDialog::AnyFile);
     if (suggestedName.isEmpty()) {
-        dialog.setAcceptMode(QFileDialog::AcceptOpen);
-        dialog.setFileMode(QFileDialog::ExistingFile);
         QObject::connect(&dialog, &QFileDialog::fileSelected, parent, chosen);
     } else {
         dialog.selectFile(suggestedName);

@@ -8,6 +8,7 @@
 #include "ui/text/errortext.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/announce.h"
+#include "ui/widgets/filefield.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
@@ -21,7 +22,6 @@
 #include <QBoxLayout>
 #include <QClipboard>
 #include <QDir>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QGuiApplication>
 #include <QLabel>
@@ -166,9 +166,7 @@ void ManifestSaveBar::openSaveDialog()
 {
     if (m_saving.isActive())
         return;
-    auto *const dialog = new QFileDialog(this, tr("Save Manifests"), m_folder);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    QFileDialog *const dialog = newFileDialog(this, tr("Save Manifests"), QFileDialog::AnyFile, m_folder);
     proposeFileName(*dialog, proposedName());
     onSavePathChosen(m_openTabs, *dialog, this,
                      [this, plan = m_plan, ticked = m_ticked, missing = m_missing](const QString &path) {

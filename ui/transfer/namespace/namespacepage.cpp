@@ -19,13 +19,13 @@
 #include "ui/transfer/openplaces.h"
 #include "ui/values/encryptionchooser.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/widgets/filefield.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/pageframe.h"
 
 #include <QApplication>
-#include <QFileDialog>
 #include <QKeyEvent>
 #include <QPushButton>
 #include <QSplitter>
@@ -321,9 +321,7 @@ void NamespacePage::runNextStep()
 
 void NamespacePage::openSnapshotDialog()
 {
-    auto *const dialog = new QFileDialog(this, tr("Open Snapshot"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
+    QFileDialog *const dialog = newFileDialog(this, tr("Open Snapshot"), QFileDialog::ExistingFile);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
         m_awaitsSnapshot = true;
         emit snapshotRequested(path);
