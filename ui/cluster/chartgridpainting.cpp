@@ -108,9 +108,7 @@ void ChartGrid::paintTitle(QPainter &painter, const QRect &area, const Chart &ch
     const QColor muted = toneText(palette(), Tone::Muted);
 
     const QString value = MemberText::figure(chart.figure, reading[chart.figure]);
-    QFont bold = font();
-    bold.setBold(true);
-    painter.setFont(bold);
+    painter.setFont(boldFont(font()));
     painter.setPen(m_isAlarming && scale.limit > 0 && reading[chart.figure] > scale.limit
                        ? red
                        : palette().color(QPalette::Text));

@@ -104,10 +104,7 @@ QWidget *ConnectionsPage::buildHead()
 {
     auto *const head = new QWidget(m_list);
     QLabel *const title = plainLabel(tr("Connections"), head);
-    QFont font = title->font();
-    font.setPointSizeF(font.pointSizeF() * 10 / 9);
-    font.setBold(true);
-    title->setFont(font);
+    makeBold(title);
     m_summary = new CutLabel(head);
     m_summary->setObjectName(QStringLiteral("connections.summary"));
     m_summary->setForegroundRole(QPalette::PlaceholderText);

@@ -59,7 +59,7 @@ public:
         const int signs = (chip > 0 ? chip + gap : 0) + (profile.readOnly ? iconSide + gap : 0);
         const int end = line.right();
         line.setWidth(std::max(40, line.width() - signs));
-        write(line, title, boldFont(), colourOf({}));
+        write(line, title, boldFont(m_option.font), colourOf({}));
         line.setRight(end);
         if (chip > 0) {
             paintEnvironmentChip(m_painter,
@@ -79,7 +79,8 @@ public:
                        item.kind == RecentItem::Kind::File ? Glyph::File : Glyph::Folder,
                        colourOf(Tone::Muted));
         QRect line = firstLine(item.second);
-        write(line, item.title, isAddress ? boldFont() : m_option.font, colourOf({}), Qt::ElideMiddle);
+        write(line, item.title, isAddress ? boldFont(m_option.font) : m_option.font, colourOf({}),
+              Qt::ElideMiddle);
     }
 
     void health(const RowStatus &status, bool withSeen)
@@ -105,7 +106,7 @@ public:
         QStringList second{withSeen ? status.seen : QString(), status.facts};
         second.removeAll(QString());
         QRect line = firstLine(second.join(QStringLiteral(" · ")));
-        write(line, status.health, isBad ? boldFont() : m_option.font, colourOf(tone));
+        write(line, status.health, isBad ? boldFont(m_option.font) : m_option.font, colourOf(tone));
     }
 
     void seen(const QString &text) { write(m_rest, text, m_option.font, colourOf(Tone::Muted)); }
@@ -138,13 +139,6 @@ private:
             return toneText(m_option.palette, *tone, behind());
         return m_option.palette.color(behind() == QPalette::Base ? QPalette::Text
                                                                  : QPalette::HighlightedText);
-    }
-
-    [[nodiscard]] QFont boldFont() const
-    {
-        QFont font = m_option.font;
-        font.setBold(true);
-        return font;
     }
 
     [[nodiscard]] QFont smallFont() const

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/datadir/statuspanel.h"
 
+#include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QBoxLayout>
@@ -43,9 +44,7 @@ StatusPanel::StatusPanel(const QString &name, Form form, QWidget *parent)
     , m_note(makeSentences(name + QLatin1String("Note"), this))
 {
     setObjectName(name);
-    QFont bold = font();
-    bold.setBold(true);
-    m_title->setFont(bold);
+    m_title->setFont(boldFont(font()));
     m_text->setTextFormat(Qt::RichText); // safe, because setLinkedSentences() escapes all of its texts
     m_text->installEventFilter(this);
     m_note->setForegroundRole(QPalette::PlaceholderText);

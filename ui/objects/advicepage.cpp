@@ -28,9 +28,7 @@ namespace {
 QLabel *addAdviceTitle(QVBoxLayout &column, const QString &title)
 {
     QLabel *const label = plainLabel(title, column.parentWidget());
-    QFont bold = label->font();
-    bold.setBold(true);
-    label->setFont(bold);
+    label->setFont(boldFont(label->font()));
     label->setContentsMargins(0, 8, 0, 0);
     column.addWidget(label);
     return label;

@@ -181,9 +181,7 @@ void TimelineCharts::paintChart(QPainter &painter, const Row &row, int top) cons
     paintScale(painter, row, plot);
 
     const QRect words(timelineMargin, top + text + 10, chartNameColumnWidth() - timelineMargin, text);
-    QFont bold = font();
-    bold.setBold(true);
-    painter.setFont(bold);
+    painter.setFont(boldFont(font()));
     painter.setPen(palette().color(QPalette::Text));
     painter.drawText(words, Qt::AlignLeft | Qt::TextDontClip, readout.value);
     painter.setFont(chartLabelFont(font()));

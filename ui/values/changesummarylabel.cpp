@@ -112,8 +112,7 @@ void ChangeSummaryLabel::paintEvent(QPaintEvent *)
 void ChangeSummaryLabel::paintFields(QPainter &painter, const QList<FieldChange> &fields, QRect row) const
 {
     const QFont fixed = monospaceFont();
-    QFont bold = fixed;
-    bold.setBold(true);
+    const QFont bold = boldFont(fixed);
     QFont italic = font();
     italic.setItalic(true);
     const QFontMetrics metrics(fixed);

@@ -94,19 +94,13 @@ qsizetype KeyLabel::nameStart() const
     return m_text.size() < 2 ? 0 : m_text.lastIndexOf(QLatin1Char(m_separator), -2) + 1;
 }
 
-QFont KeyLabel::nameFont() const
-{
-    QFont bold = font();
-    bold.setBold(true);
-    return bold;
-}
-
 QList<KeyLabel::PathPart> KeyLabel::pathParts() const
 {
     const QLatin1Char separator(m_separator);
     const QFontMetrics metrics = fontMetrics();
-    const int room = width() - 2 * margin -
-                     QFontMetrics(nameFont()).horizontalAdvance(withoutFarMiddle(m_text.sliced(nameStart())));
+    const int room =
+        width() - 2 * margin -
+        QFontMetrics(boldFont(font())).horizontalAdvance(withoutFarMiddle(m_text.sliced(nameStart())));
     const QString whole = m_text.first(nameStart());
     const QString shown = metrics.elidedText(withoutFarMiddle(whole), Qt::ElideMiddle, std::max(room, 0));
     const qsizetype ellipsis = std::ranges::mismatch(shown, whole).in1 - shown.begin();
@@ -155,10 +149,10 @@ void KeyLabel::paintTitle(QPainter &painter, const QRect &place) const
         rest.setLeft(part.place.right() + 1);
     }
     painter.setPen(palette().color(QPalette::WindowText));
-    painter.setFont(nameFont());
+    painter.setFont(boldFont(font()));
     painter.drawText(
         rest, flags,
-        QFontMetrics(nameFont())
+        QFontMetrics(boldFont(font()))
             .elidedText(withoutFarMiddle(m_text.sliced(nameStart())), Qt::ElideMiddle, place.width()));
 }
 

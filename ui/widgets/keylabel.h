@@ -62,7 +62,6 @@ private:
     /// The depth of the link at this position; -1 = there is none.
     [[nodiscard]] qsizetype linkAt(const QPoint &position) const;
     [[nodiscard]] qsizetype nameStart() const;
-    [[nodiscard]] QFont nameFont() const;
     void setHovered(qsizetype depth);
     void paintTitle(QPainter &painter, const QRect &place) const;
 

@@ -209,6 +209,12 @@ QColor syntaxText(const QPalette &palette, Syntax syntax)
     return palette.color(QPalette::Text);
 }
 
+QFont boldFont(QFont font)
+{
+    font.setBold(true);
+    return font;
+}
+
 QFont monospaceFont()
 {
     const QVariant chosen = qApp->property("monospaceFont");

@@ -49,6 +49,8 @@ void usePalette(const QPalette &palette);
 /// The contrast with QPalette::Base is at least 4.5:1.
 [[nodiscard]] QColor syntaxText(const QPalette &palette, Syntax syntax);
 
+[[nodiscard]] QFont boldFont(QFont font);
+
 /// The font of keys and values: the system's fixed-width font, unless setMonospaceFont() chose another.
 [[nodiscard]] QFont monospaceFont();
 /// Returns the system's fixed-width font with this family, unless that is empty, and with this size in

@@ -38,9 +38,7 @@ AlertButton::AlertButton(Form form, QWidget *parent)
     : QAbstractButton(parent)
     , m_form(form)
 {
-    QFont bold;
-    bold.setBold(true);
-    setFont(bold);
+    setFont(boldFont(QFont()));
     setCursor(Qt::PointingHandCursor);
     setFocusPolicy(form == Form::Summary ? Qt::TabFocus : Qt::NoFocus);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);

@@ -291,9 +291,7 @@ void CommandPalette::fill()
     for (const Group &group : groups) {
         if (hasHeadings) {
             auto *heading = new QStandardItem(group.title);
-            QFont bold = font();
-            bold.setBold(true);
-            heading->setFont(bold);
+            heading->setFont(boldFont(font()));
             heading->setFlags(Qt::NoItemFlags);
             m_model->appendRow(heading);
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/shortcutdialog.h"
 
+#include "ui/widgets/palette.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAction>
@@ -40,9 +41,7 @@ ShortcutDialog::ShortcutDialog(const QList<QAction *> &actions, QWidget *parent)
         if (!group) {
             group = new QTreeWidgetItem(tree, {ActionRegistry::groupOf(action)});
             group->setFirstColumnSpanned(true);
-            QFont heading = tree->font();
-            heading.setBold(true);
-            group->setFont(0, heading);
+            group->setFont(0, boldFont(tree->font()));
         }
         new QTreeWidgetItem(group,
                             {ActionRegistry::plainTextOf(action),

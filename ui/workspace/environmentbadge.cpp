@@ -2,6 +2,7 @@
 #include "ui/workspace/environmentbadge.h"
 
 #include "ui/widgets/flatshapes.h"
+#include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/environmentlook.h"
 
@@ -31,9 +32,7 @@ EnvironmentBadge::EnvironmentBadge(const Environment &environment, QWidget *pare
 {
     setObjectName(QStringLiteral("environmentBadge"));
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    QFont bold = font();
-    bold.setBold(true);
-    setFont(bold);
+    setFont(boldFont(font()));
     setAccessibleName(tr("Environment: %1").arg(m_text));
     setToolTip(plainToolTip(accessibleName()));
     setVisible(!m_text.isEmpty());

@@ -103,9 +103,7 @@ void NamespaceChoice::buildNameRow()
     m_nameRow = row;
     row->parts().setSpacing(8);
     m_nameLabel = addLabelledField(*row, tr("&Namespace"), m_name, "namespaceName");
-    QFont bold = m_name->font();
-    bold.setBold(true);
-    m_name->setFont(bold);
+    m_name->setFont(boldFont(m_name->font()));
     m_name->setPlaceholderText(tr("Select…"));
     m_name->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_name->setMinimumContentsLength(16);
