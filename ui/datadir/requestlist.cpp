@@ -19,6 +19,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/headersort.h"
 #include "ui/widgets/layouts.h"
+#include "ui/widgets/listhabits.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/widgets/valueclipboard.h"
@@ -349,18 +350,10 @@ void RequestList::showRow(qsizetype row)
 
 void RequestList::copy()
 {
-    QItemSelection ranges = m_table->selectionModel()->selection();
-    std::ranges::sort(ranges, {}, &QItemSelectionRange::top);
-    std::vector<int> positions;
-    bool isCut = false;
-    for (const QItemSelectionRange &range : std::as_const(ranges)) {
-        for (int position = std::max(range.top(), positions.empty() ? 0 : positions.back() + 1);
-             position <= range.bottom() && !isCut; ++position) {
-            isCut = positions.size() == RequestModel::maxCopied;
-            if (!isCut)
-                positions.push_back(position);
-        }
-    }
+    std::vector<int> positions = selectedRowsOf(*m_table);
+    const bool isCut = positions.size() > RequestModel::maxCopied;
+    if (isCut)
+        positions.resize(RequestModel::maxCopied);
     if (positions.empty())
         return;
     m_copying = m_model->textOf(std::move(positions)).then(this, [this, isCut](const Result<QString> &text) {

@@ -20,6 +20,7 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/listhabits.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/pageframe.h"
@@ -143,7 +144,7 @@ RowTable &SummaryView::table() const
 QByteArrayList SummaryView::selectedKeys(qsizetype limit) const
 {
     QByteArrayList keys;
-    for (const int row : m_view->isHidden() ? std::vector<int>() : m_view->table().selectedRowNumbers()) {
+    for (const int row : m_view->isHidden() ? std::vector<int>() : selectedRowsOf(m_view->table())) {
         if (keys.size() < limit)
             keys += m_model->changeAt(row).key;
     }

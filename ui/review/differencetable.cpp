@@ -6,6 +6,7 @@
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/flatcells.h"
 #include "ui/widgets/headersort.h"
+#include "ui/widgets/listhabits.h"
 #include "ui/widgets/namefit.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/textdirection.h"
@@ -204,26 +205,13 @@ void DifferenceTable::restoreCurrentRow()
     setCurrentIndex(m_model.index(isKnown ? std::max(m_model.rowOfItem(*m_currentItem), 0) : 0, 0));
 }
 
-std::vector<int> DifferenceTable::selectedRowNumbers() const
-{
-    QItemSelection ranges = selectionModel()->selection();
-    std::ranges::sort(ranges, {}, &QItemSelectionRange::top);
-    std::vector<int> rows;
-    for (const QItemSelectionRange &range : std::as_const(ranges)) {
-        const int last = range.bottom();
-        for (int row = std::max(range.top(), rows.empty() ? 0 : rows.back() + 1); row <= last; ++row)
-            rows.push_back(row);
-    }
-    return rows;
-}
-
 void DifferenceTable::keyPressEvent(QKeyEvent *event)
 {
     const bool isPlain =
         (event->modifiers() & ~Qt::KeypadModifier) == Qt::NoModifier && currentIndex().isValid();
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (isPlain && event->key() == Qt::Key_Space)
-        m_model.toggleChecks(selectionModel()->hasSelection() ? selectedRowNumbers()
+        m_model.toggleChecks(selectionModel()->hasSelection() ? selectedRowsOf(*this)
                                                               : std::vector{currentIndex().row()});
     else if (isPlain && isEnter && !m_model.linkOf(m_model.itemOfRow(currentIndex().row())).isEmpty())
         emit linkActivated(currentIndex().row());
@@ -249,7 +237,7 @@ void DifferenceTable::mouseMoveEvent(QMouseEvent *event)
 void DifferenceTable::mouseReleaseEvent(QMouseEvent *event)
 {
     const bool isClick = event->button() == Qt::LeftButton && event->modifiers() == Qt::NoModifier &&
-                         selectedRowNumbers().size() == 1;
+                         selectedRowsOf(*this).size() == 1;
     RowTable::mouseReleaseEvent(event);
     if (isClick && hasLinkAt(event->pos()))
         emit linkActivated(rowAt(event->pos().y()));

@@ -4,7 +4,6 @@
 #include "ui/widgets/rowtable.h"
 
 #include <optional>
-#include <vector>
 
 namespace etcdscope {
 
@@ -20,9 +19,6 @@ class DifferenceTable final : public RowTable
 public:
     /// Its object name is `name` + "Rows", and that of the box in the header `name` + "All".
     DifferenceTable(const QString &name, DifferenceModel &model, QWidget *parent);
-
-    /// From top to bottom.
-    [[nodiscard]] std::vector<int> selectedRowNumbers() const;
 
 signals:
     /// The user has clicked this row's link, or pressed Enter on a row that has one.

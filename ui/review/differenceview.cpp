@@ -6,6 +6,7 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/listhabits.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/pageframe.h"
@@ -139,7 +140,7 @@ void DifferenceView::updateVisibleParts()
 void DifferenceView::reviewSelection()
 {
     std::vector<size_t> items;
-    for (const int row : m_table->selectedRowNumbers()) {
+    for (const int row : selectedRowsOf(*m_table)) {
         if (const size_t item = m_model.itemOfRow(row);
             m_model.states()[item].kind != DifferenceModel::Kind::Same)
             items.push_back(item);

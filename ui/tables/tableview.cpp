@@ -5,6 +5,7 @@
 #include "ui/text/lookalikes.h"
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/listhabits.h"
 #include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/textdirection.h"
@@ -312,15 +313,7 @@ TableView::TableView(RowModel &model, QWidget *parent)
 
 std::vector<int> TableView::selectedPlaces() const
 {
-    std::vector<int> places;
-    for (const QItemSelectionRange &range : selectionModel()->selection()) {
-        for (int row = range.top(); range.isValid() && row <= range.bottom(); ++row)
-            places.push_back(row);
-    }
-    if (!std::ranges::is_sorted(places))
-        std::ranges::sort(places);
-    places.erase(std::unique(places.begin(), places.end()), places.end());
-    return places;
+    return selectedRowsOf(*this);
 }
 
 QModelIndex TableView::selectedCell() const

@@ -21,6 +21,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/headersort.h"
 #include "ui/widgets/layouts.h"
+#include "ui/widgets/listhabits.h"
 #include "ui/widgets/namefit.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/workspace/pageframe.h"
@@ -357,15 +358,12 @@ PageSelection EventPanel::selectedKeys() const
 
 void EventPanel::copy()
 {
-    QItemSelection ranges = m_table->selectionModel()->selection();
-    std::ranges::sort(ranges, {}, &QItemSelectionRange::top);
+    const std::vector<int> rows = selectedRowsOf(*m_table);
     QList<WatchEvent> events;
-    for (const QItemSelectionRange &range : std::as_const(ranges)) {
-        events.reserve(events.size() + range.height());
-        for (int row = range.top(), last = range.bottom(); row <= last; ++row) {
-            if (const WatchEvent *const event = m_model->eventAt(row))
-                events += *event;
-        }
+    events.reserve(std::ssize(rows));
+    for (const int row : rows) {
+        if (const WatchEvent *const event = m_model->eventAt(row))
+            events += *event;
     }
     if (events.isEmpty() && m_chosen)
         events += *m_chosen;

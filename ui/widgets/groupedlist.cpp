@@ -4,6 +4,7 @@
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/headersort.h"
+#include "ui/widgets/listhabits.h"
 #include "ui/widgets/textdirection.h"
 #include "ui/widgets/valueclipboard.h"
 
@@ -211,15 +212,10 @@ bool GroupedList::select(const QByteArray &id)
 
 QByteArrayList GroupedList::selectedIds() const
 {
-    QItemSelection ranges = selectionModel()->selection();
-    std::ranges::sort(ranges, {}, &QItemSelectionRange::top);
     QByteArrayList ids;
-    int row = 0;
-    for (const QItemSelectionRange &range : std::as_const(ranges)) {
-        for (row = std::max(row, range.top()); row <= range.bottom(); ++row) {
-            if (const QByteArray id = m_model->idAt(row); !id.isEmpty())
-                ids += id;
-        }
+    for (const int row : selectedRowsOf(*this)) {
+        if (const QByteArray id = m_model->idAt(row); !id.isEmpty())
+            ids += id;
     }
     return ids;
 }

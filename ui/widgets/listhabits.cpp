@@ -94,6 +94,19 @@ private:
 
 } // namespace
 
+std::vector<int> selectedRowsOf(const QAbstractItemView &view)
+{
+    QItemSelection ranges = view.selectionModel()->selection();
+    std::ranges::sort(ranges, {}, &QItemSelectionRange::top);
+    std::vector<int> rows;
+    for (const QItemSelectionRange &range : std::as_const(ranges)) {
+        const int last = range.isValid() ? range.bottom() : -1;
+        for (int row = std::max(range.top(), rows.empty() ? 0 : rows.back() + 1); row <= last; ++row)
+            rows.push_back(row);
+    }
+    return rows;
+}
+
 void showFocusEdge(QAbstractItemView &view)
 {
     new FocusEdge(view);
