@@ -71,7 +71,6 @@ etcdscope_room(
   query
   edit
   history
-  tables
   transfer
   objects
   session

@@ -7,9 +7,9 @@
 #include "core/preferences/preferences.h"
 #include "core/query/query.h"
 #include "core/session/session.h"
-#include "core/tables/slots.h"
 #include "core/transfer/import/filenames.h"
 #include "core/values/safefilename.h"
+#include "ui/review/stagedreview.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/objects/manifestsentences.h"
@@ -56,21 +56,14 @@ struct OfferedFormat
     std::unique_ptr<ExportFormat> (*make)(const FormatRules &rules); ///< null for a folder
 };
 
-/// "slot 2 · 300" for a key of a typed table, whose bytes tell nobody anything.
-QString exportedName(const QByteArray &key)
-{
-    const QByteArray slot = slotOf(key);
-    if (slot.isEmpty() || key.size() > 200)
-        return shortName(key);
-    const QByteArray name = key.sliced(slot.size());
-    return ExportPage::tr("slot %1 · %2").arg(slotNumber(slot)).arg(KeyType::propose({name}).text(name));
-}
-
+/// A key of a typed table is named "slot 2 · 300", because its bytes tell nobody anything.
 QStringList exportedNames(const QByteArrayList &keys)
 {
     QStringList names;
-    for (const QByteArray &key : keys)
-        names += exportedName(key);
+    for (const QByteArray &key : keys) {
+        const QString readable = StagedReview::readableKeyOf(key);
+        names += readable.isEmpty() ? shortName(key) : readable;
+    }
     return names;
 }
 
