@@ -84,12 +84,6 @@ CodeEditor::CodeEditor(QWidget *parent)
         viewport()->update();
         m_gutter->update();
     });
-    connect(this, &QPlainTextEdit::updateRequest, this, [this](const QRect &area, int dy) {
-        if (dy != 0)
-            m_gutter->scroll(0, dy);
-        else
-            m_gutter->update(0, area.y(), m_gutter->width(), area.height());
-    });
     connect(m_gutter, &Gutter::clicked, this, [this](int y) {
         if (m_syntax != TextSyntax::Plain && m_syntax != TextSyntax::Facts && !isLoading())
             m_folding->toggle(cursorForPosition({0, y}).block());

@@ -3,21 +3,27 @@
 
 #include "ui/widgets/palette.h"
 
-#include <QAbstractScrollArea>
 #include <QApplication>
 #include <QPaintEvent>
 #include <QPainter>
+#include <QPlainTextEdit>
 #include <QWheelEvent>
 
 #include <utility>
 
 namespace etcdscope {
 
-Gutter::Gutter(QWidget *text, Paint paint)
+Gutter::Gutter(QPlainTextEdit *text, Paint paint)
     : QWidget(text)
     , m_paint(std::move(paint))
 {
     setObjectName(QStringLiteral("gutter"));
+    connect(text, &QPlainTextEdit::updateRequest, this, [this](const QRect &area, int dy) {
+        if (dy != 0)
+            scroll(0, dy);
+        else
+            update(0, area.y(), width(), area.height());
+    });
 }
 
 QColor gutterColour(const QPalette &palette)

@@ -5,10 +5,12 @@
 
 #include <functional>
 
+class QPlainTextEdit;
+
 namespace etcdscope {
 
 /// The strip beside a text, such as for line numbers. The text's widget owns it, paints it and sets its size.
-/// Wheel events go to the text.
+/// It scrolls with the text, and wheel events go to the text.
 class Gutter final : public QWidget
 {
     Q_OBJECT
@@ -17,7 +19,7 @@ class Gutter final : public QWidget
 public:
     using Paint = std::function<void(QPainter &painter, const QRect &area)>;
 
-    Gutter(QWidget *text, Paint paint);
+    Gutter(QPlainTextEdit *text, Paint paint);
 
 signals:
     void clicked(int y);

@@ -96,14 +96,6 @@ RowTextView::RowTextView(QWidget *parent)
             hidden += row.hidden;
         return hidden;
     });
-    connect(this, &QPlainTextEdit::updateRequest, this, [this](const QRect &area, int dy) {
-        for (Gutter *const strip : {m_gutter, m_notes}) {
-            if (dy != 0)
-                strip->scroll(0, dy);
-            else
-                strip->update(0, area.y(), strip->width(), area.height());
-        }
-    });
     connect(m_gutter, &Gutter::clicked, this, &RowTextView::unfoldAt);
     setTabStopDistance(4 * fontMetrics().horizontalAdvance(u' '));
 }
