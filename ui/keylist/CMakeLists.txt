@@ -49,8 +49,6 @@ etcdscope_room(
   search/searchbar.h
   search/searchnote.cpp
   search/searchnote.h
-  search/shownrows.cpp
-  search/shownrows.h
   USES
   base
   apps

@@ -2,7 +2,6 @@
 #include "ui/keylist/results/resulttable.h"
 
 #include "ui/keylist/results/resultdelegate.h"
-#include "ui/keylist/search/shownrows.h"
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
 
@@ -20,7 +19,6 @@ namespace etcdscope {
 ResultTable::ResultTable(ResultModel &model, int indent, QWidget *parent)
     : RowTable(model, {}, parent)
     , m_model(model)
-    , m_shown(new ShownRows(*this, [&model](int first, int last) { model.setVisibleRows(first, last); }))
 {
     setAccessibleName(tr("Results"));
     setItemDelegate(new ResultDelegate(indent, this));
@@ -50,6 +48,25 @@ ResultTable::ResultTable(ResultModel &model, int indent, QWidget *parent)
             m_model.setFolded(index.row(), !m_model.isFolded(index.row()));
     });
     connect(this, &QAbstractItemView::doubleClicked, this, &ResultTable::chooseCurrent);
+
+    m_afterPaint.setSingleShot(true);
+    connect(&m_afterPaint, &QTimer::timeout, this, &ResultTable::reportVisibleRows);
+    connect(&model, &ResultModel::modelReset, this, [this] { m_reportedRows.reset(); });
+}
+
+void ResultTable::paintEvent(QPaintEvent *event)
+{
+    m_afterPaint.start(0);
+    RowTable::paintEvent(event);
+}
+
+/// Tells the model which rows are on screen, so that only their cells are read.
+void ResultTable::reportVisibleRows()
+{
+    const int bottom = rowAt(viewport()->height() - 1);
+    const std::pair rows(rowAt(0), bottom < 0 ? m_model.rowCount() - 1 : bottom);
+    if (rows.first >= 0 && std::exchange(m_reportedRows, rows) != rows)
+        m_model.setVisibleRows(rows.first, rows.second);
 }
 
 void ResultTable::setCompact(bool isCompact)
@@ -83,7 +100,7 @@ void ResultTable::resizeEvent(QResizeEvent *event)
 
 void ResultTable::refresh()
 {
-    m_shown->forgetReportedRows();
+    m_reportedRows.reset();
     viewport()->update();
 }
 
@@ -189,7 +206,7 @@ void ResultTable::chooseCurrent()
 
 void ResultTable::rememberSelection()
 {
-    m_shown->forgetReportedRows();
+    m_reportedRows.reset();
     if (m_place)
         return;
     const int top = verticalScrollBar()->value();

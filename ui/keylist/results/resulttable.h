@@ -5,14 +5,13 @@
 #include "ui/widgets/rowtable.h"
 
 #include <QByteArrayList>
+#include <QTimer>
 
 #include <optional>
 #include <utility>
 #include <vector>
 
 namespace etcdscope {
-
-class ShownRows;
 
 /// The list of results, for plain text and for conditions. The current row, the selection and the top row
 /// stay with their keys while the rows change.
@@ -72,6 +71,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
     void contextMenuEvent(QContextMenuEvent *event) override;
     void mouseReleaseEvent(QMouseEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
@@ -86,13 +86,15 @@ private:
     };
 
     void updateColumnRules();
+    void reportVisibleRows();
     void reportSelectionMove();
     void rememberSelection();
     void restoreSelection();
     [[nodiscard]] QItemSelection selectionAt(const Place &place) const;
 
     ResultModel &m_model;
-    ShownRows *m_shown;
+    QTimer m_afterPaint;
+    std::optional<std::pair<int, int>> m_reportedRows; // none = the next repaint reports them again
     std::optional<Place> m_place; // the selection to restore; set only while the model changes its rows
 };
 
