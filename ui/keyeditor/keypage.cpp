@@ -32,6 +32,7 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/keylabel.h"
+#include "ui/widgets/menubutton.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/taborder.h"
@@ -209,7 +210,11 @@ void KeyPage::buildLayout(Link &link)
     }
     QToolButton *const copy = newHeadButton(m_actions.actionAt(CommandPlace::CopyValue), this);
     copy->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    for (QWidget *const part : QList<QWidget *>{valueTools, copy, m_history, m_actions.makeMenuButton(this)})
+    QToolButton *const more = newMoreMenuButton(
+        QStringLiteral("keyMore"), tr("Key actions"), [this](QMenu &menu) { m_actions.fillKeyMenu(menu); },
+        this);
+    more->setFocusPolicy(Qt::StrongFocus);
+    for (QWidget *const part : QList<QWidget *>{valueTools, copy, m_history, more})
         head.addWidget(part);
     notes += {m_message, m_fileMessage, m_refusal};
     m_body->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // a new bar must not push the window

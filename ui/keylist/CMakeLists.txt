@@ -5,8 +5,6 @@ etcdscope_room(
   keybrowser.h
   keybrowserresults.cpp
   keybrowsersearch.cpp
-  listbuttons.cpp
-  listbuttons.h
   nokeysnotice.cpp
   nokeysnotice.h
   results/backtoresults.cpp

@@ -7,7 +7,6 @@
 #include "core/models/searchresults.h"
 #include "core/preferences/preferences.h"
 #include "core/query/keybatches.h"
-#include "ui/keylist/listbuttons.h"
 #include "ui/keylist/nokeysnotice.h"
 #include "ui/keylist/results/layoutbuttons.h"
 #include "ui/keylist/results/matchmodel.h"
@@ -30,10 +29,13 @@
 #include "ui/text/storetext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/listandpage.h"
+#include "ui/widgets/menubutton.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
+#include "ui/workspace/actionregistry.h"
 #include "ui/workspace/environmentlook.h"
 #include "ui/workspace/pageframe.h"
 
@@ -182,7 +184,28 @@ void KeyBrowser::buildLayout()
 
 void KeyBrowser::setHeadActions(QAction &create, const QList<QAction *> &more)
 {
-    m_listButtons = new ListButtons(create, more, this);
+    m_listButtons = new QWidget(this);
+    auto *const newKey = new QToolButton(m_listButtons);
+    newKey->setObjectName(QStringLiteral("browserNewKey"));
+    newKey->setAccessibleName(ActionRegistry::plainTextOf(&create));
+    newKey->setIcon(glyphIcon(Glyph::Add));
+    newKey->setAutoRaise(true);
+    newKey->setFocusPolicy(Qt::TabFocus);
+    const auto follow = [newKey, action = &create] {
+        newKey->setEnabled(action->isEnabled());
+        newKey->setToolTip(action->toolTip());
+    };
+    connect(&create, &QAction::changed, newKey, follow);
+    connect(newKey, &QToolButton::clicked, &create, &QAction::trigger);
+    follow();
+
+    const auto fill = [more](QMenu &menu) {
+        menu.setToolTipsVisible(true); // why something is not available
+        menu.addActions(more);
+    };
+    QHBoxLayout *const row = newRow(m_listButtons, 4);
+    row->addWidget(newKey);
+    row->addWidget(newMoreMenuButton(QStringLiteral("browserMore"), tr("List actions"), fill, m_listButtons));
     m_head->addWidget(m_listButtons);
 }
 

@@ -6,7 +6,6 @@
 #include "ui/text/format.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/glyphs.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/plaintext.h"
@@ -60,12 +59,7 @@ UsageHead::UsageHead(SessionUsage &usage, const UsageActions &actions, const QLi
             m_buttons.last()->setObjectName(action->objectName());
         parts().addWidget(m_buttons.last());
     }
-    auto *const more = new MenuButton(QStringLiteral("usageMore"), fillMenu, this);
-    more->setAccessibleName(tr("Usage actions"));
-    more->setToolTip(plainToolTip(more->accessibleName()));
-    more->setIcon(glyphIcon(Glyph::More));
-    more->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    parts().addWidget(more);
+    parts().addWidget(newMoreMenuButton(QStringLiteral("usageMore"), tr("Usage actions"), fillMenu, this));
     // Let the header get narrower than its contents. The buttons then show only icons.
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 

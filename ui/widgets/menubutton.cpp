@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/menubutton.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QAction>
@@ -36,6 +37,17 @@ void MenuButton::initStyleOption(QStyleOptionToolButton *option) const
     QToolButton::initStyleOption(option);
     option->text = fontMetrics().elidedText(text(), Qt::ElideLeft,
                                             width() - 4 - (icon().isNull() ? 0 : iconSize().width()));
+}
+
+QToolButton *newMoreMenuButton(const QString &name, const QString &words,
+                               const std::function<void(QMenu &)> &fill, QWidget *parent)
+{
+    auto *const button = new MenuButton(name, fill, parent);
+    button->setAccessibleName(words);
+    button->setToolTip(plainToolTip(words));
+    button->setIcon(glyphIcon(Glyph::More));
+    button->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    return button;
 }
 
 QAction *addChoice(QMenu &menu, QString text, bool isChecked, const std::function<void()> &chosen)

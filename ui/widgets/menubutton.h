@@ -34,6 +34,10 @@ protected:
     void initStyleOption(QStyleOptionToolButton *option) const override;
 };
 
+/// Makes a MenuButton with three dots. `words` are its name for the user.
+[[nodiscard]] QToolButton *newMoreMenuButton(const QString &name, const QString &words,
+                                             const std::function<void(QMenu &)> &fill, QWidget *parent);
+
 /// Adds an entry with a check mark. `text` is plain text.
 QAction *addChoice(QMenu &menu, QString text, bool isChecked, const std::function<void()> &chosen);
 

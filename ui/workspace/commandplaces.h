@@ -5,7 +5,6 @@
 
 class QAction;
 class QMenu;
-class QToolButton;
 class QWidget;
 
 namespace etcdscope {
@@ -63,8 +62,6 @@ public:
     [[nodiscard]] QAction *actionAt(CommandPlace place) const { return actionsAt(place).constFirst(); }
     /// Fills `menu` with the KeyMenu commands.
     virtual void fillKeyMenu(QMenu &menu) const = 0;
-    /// Makes the "…" button that opens the KeyMenu.
-    [[nodiscard]] virtual QToolButton *makeMenuButton(QWidget *parent) const = 0;
 };
 
 } // namespace etcdscope

@@ -3,9 +3,9 @@
 
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/glyphs.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/layouts.h"
+#include "ui/widgets/menubutton.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/backbutton.h"
@@ -14,7 +14,6 @@
 #include <QAction>
 #include <QFont>
 #include <QMenu>
-#include <QPoint>
 #include <QPushButton>
 #include <QToolButton>
 
@@ -91,19 +90,9 @@ QToolButton *newHeadButton(QAction *action, QWidget *parent)
 QToolButton *newMoreButton(const QString &objectName, const QString &words, const QList<QAction *> &actions,
                            QWidget *parent)
 {
-    auto *const button = new QToolButton(parent);
-    button->setObjectName(objectName);
-    button->setAccessibleName(words);
-    button->setToolTip(plainToolTip(words));
-    button->setIcon(glyphIcon(Glyph::More));
-    button->setAutoRaise(true);
+    QToolButton *const button = newMoreMenuButton(
+        objectName, words, [actions](QMenu &menu) { menu.addActions(actions); }, parent);
     button->setFocusPolicy(Qt::StrongFocus);
-    QObject::connect(button, &QToolButton::clicked, button, [button, actions] {
-        auto *const menu = new QMenu(button);
-        menu->setAttribute(Qt::WA_DeleteOnClose);
-        menu->addActions(actions);
-        menu->popup(button->mapToGlobal(QPoint(0, button->height())));
-    });
     return button;
 }
 

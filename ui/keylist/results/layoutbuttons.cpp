@@ -34,16 +34,13 @@ LayoutButtons::LayoutButtons(ConditionSearch &search, ResultModel &results, cons
 {
     m_columns->setWords(tr("Columns"));
     m_columns->setIcon(glyphIcon(Glyph::Columns));
-    auto *const more = new MenuButton(
-        QStringLiteral("resultLayout"), [this](QMenu &menu) { fillMoreMenu(menu); }, this);
-    more->setIcon(glyphIcon(Glyph::More));
-    more->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    more->setToolTip(tr("Sorting, grouping and columns"));
-    more->setAccessibleName(more->toolTip());
+    QToolButton *const more = newMoreMenuButton(
+        QStringLiteral("resultLayout"), tr("Sorting, grouping and columns"),
+        [this](QMenu &menu) { fillMoreMenu(menu); }, this);
     auto *const row = new QHBoxLayout(this);
     row->setContentsMargins(4, 0, 0, 0);
     row->setSpacing(4);
-    for (MenuButton *const button : {m_group, m_columns, more})
+    for (QWidget *const button : QWidgetList{m_group, m_columns, more})
         row->addWidget(button);
     connect(&search, &ConditionSearch::layoutChanged, this, &LayoutButtons::showGrouping);
     connect(&search, &ConditionSearch::restarted, this, &LayoutButtons::showGrouping);

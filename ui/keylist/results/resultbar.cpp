@@ -49,14 +49,10 @@ ResultBar::ResultBar(Source source, QWidget *parent)
     add(ResultAction::CopyTo, "resultCopyTo", glyphIcon(Glyph::Transfer));
     if (source == Source::Cluster)
         add(ResultAction::Delete, "resultDelete", glyphIcon(Glyph::Remove, Tone::Error));
-    auto *const more = new MenuButton(
-        QStringLiteral("resultMore"), [this](QMenu &menu) { fillMoreMenu(menu); }, this);
-    more->setIcon(glyphIcon(Glyph::More));
-    more->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    more->setToolTip(tr("Result actions"));
-    more->setAccessibleName(more->toolTip());
-    parts().addWidget(more);
-    m_more = more;
+    m_more = newMoreMenuButton(
+        QStringLiteral("resultMore"), tr("Result actions"), [this](QMenu &menu) { fillMoreMenu(menu); },
+        this);
+    parts().addWidget(m_more);
     updateButtons();
 }
 

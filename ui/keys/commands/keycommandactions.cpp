@@ -11,7 +11,6 @@
 #include "ui/keys/parts/keypanel.h"
 #include "ui/keys/parts/keytabs.h"
 #include "ui/widgets/glyphs.h"
-#include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/menusection.h"
 #include "ui/workspace/tablocation.h"
@@ -20,7 +19,6 @@
 #include <QAbstractItemView>
 #include <QAction>
 #include <QMenu>
-#include <QToolButton>
 
 #include <algorithm>
 #include <utility>
@@ -221,20 +219,6 @@ QMenu *KeyCommandActions::makeKeyMenu(QWidget *parent) const
     QMenu *const menu = newContextMenu("keyMenu", parent);
     fillKeyMenu(*menu);
     return menu;
-}
-
-QToolButton *KeyCommandActions::makeMenuButton(QWidget *parent) const
-{
-    auto *const button = new QToolButton(parent);
-    button->setObjectName(QStringLiteral("keyMore"));
-    button->setAccessibleName(KeyCommands::tr("Key actions"));
-    button->setToolTip(plainToolTip(button->accessibleName()));
-    button->setIcon(glyphIcon(Glyph::More));
-    button->setAutoRaise(true);
-    button->setFocusPolicy(Qt::StrongFocus);
-    connect(button, &QToolButton::clicked, this,
-            [this, button] { makeKeyMenu(button)->popup(button->mapToGlobal(QPoint(0, button->height()))); });
-    return button;
 }
 
 QMenu *KeyCommandActions::makeEmptySpaceMenu(QWidget *parent) const

@@ -44,7 +44,6 @@ public:
     [[nodiscard]] const std::vector<Item> &items() const { return m_items; }
     [[nodiscard]] QList<QAction *> actionsAt(CommandPlace place) const override;
     void fillKeyMenu(QMenu &menu) const override;
-    [[nodiscard]] QToolButton *makeMenuButton(QWidget *parent) const override;
     /// Creates the context menu of the current target. The menu deletes itself when it closes.
     [[nodiscard]] QMenu *makeKeyMenu(QWidget *parent) const;
     /// Lists an action that is not a KeyCommand under More in the key menu, whenever `isListed` is true.

@@ -18,7 +18,6 @@
 #include "ui/text/revisiontext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/glyphs.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/plaintext.h"
@@ -139,12 +138,8 @@ void FolderPage::buildLayout()
     m_app->hideHeader();
     QToolButton *const history = newHeadButton(m_actions.actionAt(CommandPlace::History), this);
     history->setToolButtonStyle(Qt::ToolButtonIconOnly); // the filter needs the room
-    auto *const more = new MenuButton(
-        QStringLiteral("folderMore"), [this](QMenu &menu) { fillMenu(menu); }, this);
-    more->setIcon(glyphIcon(Glyph::More));
-    more->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    more->setToolTip(tr("Folder actions"));
-    more->setAccessibleName(more->toolTip());
+    QToolButton *const more = newMoreMenuButton(
+        QStringLiteral("folderMore"), tr("Folder actions"), [this](QMenu &menu) { fillMenu(menu); }, this);
 
     QHBoxLayout &head = m_head->parts();
     head.addWidget(m_slot);
