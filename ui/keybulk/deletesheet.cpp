@@ -321,10 +321,8 @@ void DeleteSheet::showPlan()
 void DeleteSheet::checkRemoval()
 {
     const auto plan = m_preview->plan();
-    std::vector<KeyRange> ranges;
-    if (m_preview->state() == BulkPreview::State::Ready || isUnread())
-        std::ranges::transform(m_selection.parts, std::back_inserter(ranges), &BulkPart::range);
-    AppCheck removal = AppCheck::ofRemoval(KeyRanges(std::move(ranges)));
+    const bool isKnown = m_preview->state() == BulkPreview::State::Ready || isUnread();
+    AppCheck removal = AppCheck::ofRemoval(isKnown ? m_selection.ranges() : KeyRanges());
     if (plan->isFiltered()) {
         removal.changes = [plan] { return AppCheck::of(deletionOf(*plan)).changes(); };
         removal.count = plan->size();

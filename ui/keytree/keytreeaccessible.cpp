@@ -166,11 +166,7 @@ QAccessibleInterface *createKeyTreeAccessible(const QString &className, QObject 
 
 void installKeyTreeAccessibility()
 {
-    static const bool installed = [] {
-        QAccessible::installFactory(createKeyTreeAccessible);
-        return true;
-    }();
-    Q_UNUSED(installed)
+    QAccessible::installFactory(createKeyTreeAccessible); // Qt ignores a factory that it has already
 }
 
 void KeyTreeView::tellAccessibility(const QModelIndex &index, bool isFocus)

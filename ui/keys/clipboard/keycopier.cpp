@@ -11,6 +11,7 @@
 #include "core/values/formats/yaml.h"
 #include "core/values/hexdump.h"
 #include "core/values/jsonscanner.h"
+#include "core/values/notation.h"
 #include "core/values/valuedecoder.h"
 #include "ui/keys/clipboard/copiedmanifests.h"
 #include "ui/text/errortext.h"
@@ -22,8 +23,6 @@
 
 #include <QClipboard>
 #include <QGuiApplication>
-#include <QJsonArray>
-#include <QJsonDocument>
 #include <QMimeData>
 
 #include <algorithm>
@@ -38,12 +37,6 @@ bool isText(const QByteArray &value)
     return firstInvalidUtf8(value) < 0 && !value.contains('\0');
 }
 
-QString jsonString(const QString &text)
-{
-    const QByteArray array = QJsonDocument(QJsonArray{text}).toJson(QJsonDocument::Compact);
-    return QString::fromUtf8(array.sliced(1, array.size() - 2));
-}
-
 /// JSON stays as it is, so that its numbers keep all digits. Bytes that are no text are named as Base64, for
 /// example {"base64": "/wA="}: else they would look like a text.
 QString jsonValue(const QByteArray &value)
@@ -52,7 +45,7 @@ QString jsonValue(const QByteArray &value)
     if ((trimmed.startsWith('{') || trimmed.startsWith('[')) && !checkJson(trimmed))
         return QString::fromUtf8(trimmed);
     if (isText(value))
-        return jsonString(wholeText(value));
+        return QString::fromUtf8(jsonQuoted(value));
     return QStringLiteral("{\"base64\": \"%1\"}").arg(QString::fromLatin1(value.toBase64()));
 }
 
@@ -199,8 +192,8 @@ void KeyCopier::copyJson(const QByteArrayList &keys)
     readAndCopy(keys, [](const std::vector<Entry> &entries, const QString &) -> Copied {
         QStringList members;
         for (const Entry &entry : entries)
-            members += QLatin1String("  ") + jsonString(printable(entry.key)) + QLatin1String(": ") +
-                       jsonValue(entry.value);
+            members += QLatin1String("  ") + QString::fromUtf8(jsonQuoted(printable(entry.key).toUtf8())) +
+                       QLatin1String(": ") + jsonValue(entry.value);
         return {QString(QLatin1String("{\n") + members.join(QLatin1String(",\n")) + QLatin1String("\n}")),
                 tr("%n key(s) copied as JSON", nullptr, int(members.size()))};
     });

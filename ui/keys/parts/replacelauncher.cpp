@@ -78,11 +78,7 @@ bool ReplaceLauncher::setScope(const SelectedKeys &rows, const ResultScope &resu
         m_page->setScope(selected.only.isKey() ? QByteArray() : selected.only.bytes, {});
         return true;
     }
-    std::vector<KeyRange> ranges;
-    ranges.reserve(selected.parts.size());
-    for (const BulkPart &part : selected.parts)
-        ranges.push_back(part.range);
-    m_page->setScope({}, ReplaceScope{KeyRanges(std::move(ranges)), results.query});
+    m_page->setScope({}, ReplaceScope{selected.ranges(), results.query});
     return true;
 }
 
