@@ -69,8 +69,6 @@ HiddenKeys::HiddenKeys(KeySpace &keys, QWidget *parent)
     });
 }
 
-HiddenKeys::~HiddenKeys() = default;
-
 void HiddenKeys::read()
 {
     const TypedKey typed = readTypedKey(m_path->text());
@@ -82,25 +80,22 @@ void HiddenKeys::read()
     m_directory = typed.bytes;
     if (!m_directory.endsWith('/'))
         m_directory += '/';
-    ListQuery query;
-    query.range = KeyRange::prefix(m_directory);
     m_state->setText(tr("Loading…"));
-    m_listing = m_keys.store().list(query);
-    connect(m_listing.get(), &Listing::finished, this, &HiddenKeys::ended);
+    m_listing = listPage(m_keys.store(), {.range = KeyRange::prefix(m_directory)}, this);
+    m_listing.then(this, [this](const Result<ListedPage> &page) { ended(page); });
 }
 
-void HiddenKeys::ended(const std::optional<Error> &error)
+void HiddenKeys::ended(const Result<ListedPage> &page)
 {
-    Listing *const listing = m_listing.release();
-    listing->deleteLater(); // it speaks here
-    if (error && error->kind != ErrorKind::NotFound) {
-        m_state->setText(tr("“%1” could not be loaded. %2").arg(printable(m_directory), errorText(*error)));
+    if (!page && page.error().kind != ErrorKind::NotFound) {
+        m_state->setText(
+            tr("“%1” could not be loaded. %2").arg(printable(m_directory), errorText(page.error())));
         return;
     }
-    const EntryBatch &found = listing->pending();
     qint64 keys = 0;
     const qint64 now = steadyNow();
-    for (qsizetype i = 0; !error && i < found.size(); ++i) {
+    for (qsizetype i = 0; page && i < page->entries.size(); ++i) {
+        const EntryBatch &found = page->entries;
         if (found.at(i).kind == Entry::Kind::Directory || ++keys > mostShown)
             continue;
         const QByteArray key = found.key(i).toByteArray();
@@ -115,7 +110,7 @@ void HiddenKeys::ended(const std::optional<Error> &error)
         m_state->setText(tr("No keys below “%1”.").arg(printable(m_directory)));
         return;
     }
-    const QString at = positionText(m_keys.store().features(), listing->position().value);
+    const QString at = positionText(m_keys.store().features(), page->position.value);
     const QString count = keysText(keys);
     m_state->setText(
         keys > mostShown

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/store/keystore.h"
+#include "core/store/listedpage.h"
 
 #include <QWidget>
-
-#include <memory>
 
 class QLabel;
 class QLineEdit;
@@ -27,7 +25,6 @@ class HiddenKeys final : public QWidget
 public:
     /// Borrowed; outlives this.
     explicit HiddenKeys(KeySpace &keys, QWidget *parent = nullptr);
-    ~HiddenKeys() override;
 
     /// Reads the directory that is in the field.
     void read();
@@ -41,10 +38,10 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void ended(const std::optional<Error> &error);
+    void ended(const Result<ListedPage> &page);
 
     KeySpace &m_keys;
-    std::unique_ptr<Listing> m_listing;
+    Call<ListedPage> m_listing;
     QByteArray m_directory; // being read, or read last
     QLineEdit *m_path;
     QPushButton *m_read;
