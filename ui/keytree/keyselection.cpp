@@ -46,16 +46,11 @@ void KeySelection::select(const QItemSelection &selection, SelectionFlags comman
 
 void KeySelection::select(const std::vector<ExpandedRows::Span> &spans, SelectionFlags command)
 {
-    select(selectionOf(spans), command);
-}
-
-QItemSelection KeySelection::selectionOf(const std::vector<ExpandedRows::Span> &spans) const
-{
     QItemSelection selection;
     for (const auto &[directory, first, last] : spans)
         selection.append({m_model.indexOfRow({directory, first}),
                           m_model.indexOfRow({directory, last}, KeyTreeModel::ColumnCount - 1)});
-    return selection;
+    select(selection, command);
 }
 
 const KeySelection::Ranges &KeySelection::ranges() const
@@ -89,19 +84,6 @@ qint64 KeySelection::rowCount() const
             count += range.last - range.first + 1;
     }
     return count;
-}
-
-std::vector<RowRef> KeySelection::rows(int most) const
-{
-    std::vector<RowRef> rows;
-    const Ranges &all = ranges();
-    for (auto inOne = all.cbegin(); inOne != all.cend(); ++inOne) {
-        for (const Range range : *inOne) {
-            for (int row = range.first; row <= range.last && int(rows.size()) < most; ++row)
-                rows.push_back({inOne.key(), row});
-        }
-    }
-    return rows;
 }
 
 std::vector<ExpandedRows::Span> KeySelection::spans() const

@@ -52,8 +52,6 @@ public:
     [[nodiscard]] std::vector<ExpandedRows::Span> wholeSpans() const;
     [[nodiscard]] bool holds(RowRef row) const;
     [[nodiscard]] qint64 rowCount() const;
-    /// The first `most` selected rows.
-    [[nodiscard]] std::vector<RowRef> rows(int most) const;
 
     void rowsInserted(const QModelIndex &parent, int first, int last);
     /// Takes the selection off these rows; the current index goes to a neighbour, unselected.
@@ -69,7 +67,6 @@ private:
     using Ranges = QHash<DirectoryId, std::vector<Range>>; // in order, apart from each other
 
     [[nodiscard]] const Ranges &ranges() const;
-    [[nodiscard]] QItemSelection selectionOf(const std::vector<ExpandedRows::Span> &spans) const;
     [[nodiscard]] bool holdDirectories(const QModelIndex &parent, int first, int last) const;
     [[nodiscard]] QModelIndex folderOf(const ExpandedRows::Span &span) const;
     [[nodiscard]] QSet<QModelIndex> partialFolders() const;

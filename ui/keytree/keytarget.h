@@ -13,7 +13,6 @@ struct KeyTarget
 
     Kind kind = Kind::None;
     QByteArray bytes;        ///< the key, or the prefix of a directory
-    qint64 count = 0;        ///< keys below a directory
     bool isGoing = false;    ///< deleted, still shown
     bool isExplicit = false; ///< a directory that exists by itself
     bool isStaged = false;   ///< only the stage has it

@@ -79,9 +79,11 @@ public:
     QList<int> selectedRows() const override
     {
         QList<int> lines;
-        for (const RowRef &row : view().selectedKeys().rows(mostReported)) {
-            if (const int line = view().lineOf(view().keys().indexOfRow(row)); line >= 0)
-                lines += line;
+        for (const auto &[directory, first, last] : view().selectedKeys().spans()) {
+            for (int row = first; row <= last && lines.size() < mostReported; ++row) {
+                if (const int line = view().lineOf(view().keys().indexOfRow({directory, row})); line >= 0)
+                    lines += line;
+            }
         }
         return lines;
     }

@@ -235,7 +235,6 @@ KeyTarget KeyTreeView::targetAt(const QModelIndex &index) const
     target.kind = index.data(KeyTreeModel::IsDirectoryRole).toBool() ? KeyTarget::Kind::Directory
                                                                      : KeyTarget::Kind::Key;
     target.bytes = index.data(KeyTreeModel::KeyBytesRole).toByteArray();
-    target.count = index.data(KeyTreeModel::CountRole).toLongLong();
     target.isGoing = index.data(KeyTreeModel::GoingRole).toBool();
     target.isExplicit = index.data(KeyTreeModel::IsExplicitRole).toBool();
     target.isStaged = index.data(KeyTreeModel::StagedRole).toInt() == KeyTreeModel::StagedCreation;
