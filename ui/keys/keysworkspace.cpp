@@ -164,10 +164,8 @@ void KeysWorkspace::showItem(const Destination &destination)
 
 KeySpaceView &KeysWorkspace::openApi(Api api)
 {
-    for (Link *link : m_tab.session.links()) {
-        if (link->api() == api)
-            openKeySpace(link->keys());
-    }
+    if (Link *const link = m_tab.session.linkOf(api))
+        openKeySpace(link->keys());
     return openView();
 }
 
@@ -195,15 +193,9 @@ void KeysWorkspace::travel(const ToPast &destination)
         place.search = destination.query;
         place.isRun = true;
     }
-    auto *const page = new TimeTravelPage(keys, destination.isFolder ? destination.item : QByteArray(),
-                                          destination.revision, place, m_tab.observers.visits(), this);
-    connect(page, &TimeTravelPage::left, this, &KeysWorkspace::leavePast);
-    showPast(*page, destination);
-}
-
-void KeysWorkspace::showPast(QWidget &page, const Destination &destination)
-{
-    m_past = &page;
+    m_past = new TimeTravelPage(keys, destination.isFolder ? destination.item : QByteArray(),
+                                destination.revision, place, m_tab.observers.visits(), this);
+    connect(m_past, &TimeTravelPage::left, this, &KeysWorkspace::leavePast);
     m_pastDestination = std::make_shared<const Destination>(destination);
     m_tab.location.recordMove(TabLocation::Arrival::Choice);
     m_stack->hide();
@@ -224,10 +216,9 @@ void KeysWorkspace::leavePast()
 
 void KeysWorkspace::takeQueryOfPast()
 {
-    const auto *const travel = qobject_cast<TimeTravelPage *>(m_past);
-    if (!travel)
+    if (!m_past)
         return;
-    const PastTree::Place past = travel->place();
+    const PastTree::Place past = m_past->place();
     const PastTree::Place now = PastTree::placeIn(openView().browser());
     if (past.search.isEmpty() || (past.search == now.search && (now.isRun || !past.isRun)))
         return;
@@ -342,9 +333,9 @@ void KeysWorkspace::restoreNamespace()
 {
     TransferRequest request{TransferRequest::Kind::RestoreNamespace, &openView().keys(),
                             openView().currentTarget().bytes};
-    if (const auto *const travel = qobject_cast<TimeTravelPage *>(m_past)) {
-        request.prefix = travel->place().key.isEmpty() ? travel->folder() : travel->place().key;
-        request.revision = travel->revision();
+    if (m_past) {
+        request.prefix = m_past->place().key.isEmpty() ? m_past->folder() : m_past->place().key;
+        request.revision = m_past->revision();
     }
     emit itemRequested(ToTransfer{std::make_shared<TransferRequest>(request)});
 }

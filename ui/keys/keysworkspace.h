@@ -22,6 +22,7 @@ class KeySpaceView;
 class Link;
 class OpenKey;
 class RestoredTree;
+class TimeTravelPage;
 
 /// The keys of a session. Of several key spaces, the one that the ApiSwitch chooses is open. Each keeps what
 /// it shows while another one is.
@@ -74,7 +75,6 @@ private:
     KeySpaceView &openApi(Api api);
     void showKey(const ToKey &to);
     void travel(const ToPast &destination);
-    void showPast(QWidget &page, const Destination &destination);
     void leavePast();
     void takeQueryOfPast();
     void returnToNow();
@@ -89,7 +89,7 @@ private:
     ApiSwitch *m_api; // in the header of the open view
     QStackedWidget *m_stack;
     QAction *m_restoreNamespace = nullptr; // not a view's, because it also works in the past
-    QWidget *m_past = nullptr; // the tree of the past, in place of m_stack; null = the present
+    TimeTravelPage *m_past = nullptr;      // the tree of the past, in place of m_stack; null = the present
     std::shared_ptr<const Destination> m_pastDestination; // that has led to m_past
     std::vector<KeySpaceView *> m_views;                  // in the order of Session::links()
     QList<QPointer<RestoredTree>> m_restoring;
