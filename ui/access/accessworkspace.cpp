@@ -118,9 +118,7 @@ void AccessWorkspace::buildHeader()
     row->parts().setContentsMargins(8, 0, 8, 1);
     m_state = new CutLabel(row);
     m_state->setObjectName(QStringLiteral("accessState"));
-    m_turnOn = new QPushButton(tr("Enable…"), row);
-    m_turnOn->setObjectName(QStringLiteral("accessTurnOn"));
-    setButtonRole(*m_turnOn, ButtonRole::Link);
+    m_turnOn = newLinkButton(QStringLiteral("accessTurnOn"), tr("Enable…"), row);
     connect(m_turnOn, &QPushButton::clicked, m_enable, &QAction::trigger);
     row->parts().addWidget(m_state, 1);
     row->parts().addWidget(m_turnOn);

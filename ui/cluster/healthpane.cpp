@@ -30,7 +30,7 @@ HealthPane::HealthPane(const ClusterState &state, QWidget *parent)
     , m_recent(new NoteLine(Glyph::Clock, QStringLiteral("clusterRecent"), this))
     , m_evidence(makeSentences(QStringLiteral("checkEvidence"), this))
     , m_map(new ClusterMapView(this))
-    , m_setMetrics(new QPushButton(tr("Set Metrics URLs…"), this))
+    , m_setMetrics(newLinkButton(QStringLiteral("clusterMapMetrics"), tr("Set Metrics URLs…"), this))
 {
     setObjectName(QStringLiteral("clusterHealth"));
     setBackgroundRole(QPalette::Base);
@@ -67,8 +67,6 @@ HealthPane::HealthPane(const ClusterState &state, QWidget *parent)
 QWidget *HealthPane::newMapPanel()
 {
     auto *const panel = new QWidget(this);
-    m_setMetrics->setObjectName(QStringLiteral("clusterMapMetrics"));
-    setButtonRole(*m_setMetrics, ButtonRole::Link);
     auto *const below = new QHBoxLayout;
     below->setContentsMargins(8, 0, 8, 4);
     below->addWidget(m_setMetrics);

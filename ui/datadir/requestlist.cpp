@@ -52,7 +52,7 @@ RequestList::RequestList(std::shared_ptr<const MemberFiles> files, Preferences &
     , m_group(new QComboBox(this))
     , m_line(new QueryLine(this))
     , m_bar(new QProgressBar(this))
-    , m_stop(new QPushButton(tr("Stop"), this))
+    , m_stop(newLinkButton(QStringLiteral("requestSearchStop"), tr("Stop"), this))
     , m_table(new RequestTable(*m_model, this))
     , m_nothing(new EmptyView(this))
     , m_showKeys(registry.add(m_table, {.id = "requests.keysAtRevision",
@@ -114,8 +114,6 @@ void RequestList::buildLayout()
     m_bar->setTextVisible(false);
     m_bar->setFixedSize(120, 6);
     m_bar->hide();
-    m_stop->setObjectName(QStringLiteral("requestSearchStop"));
-    setButtonRole(*m_stop, ButtonRole::Link);
     m_stop->hide();
     auto *const line = new QWidget(this);
     auto *const lineRow = new QHBoxLayout(line);

@@ -31,10 +31,8 @@ AppLinks::AppLinks(KeySpace &keys, QWidget *parent)
         group->title = plainLabel(group == &m_users ? tr("Used by:") : tr("Refers to:"), this);
         row->addWidget(group->title);
         for (int i = 0; QPushButton * &button : group->buttons) {
-            button = new QPushButton(this);
-            button->setObjectName(name + QString::number(i));
+            button = newLinkButton(name + QString::number(i), {}, this);
             button->setMinimumWidth(1); // a long name must not widen the page
-            setButtonRole(*button, ButtonRole::Link);
             connect(button, &QPushButton::clicked, this,
                     [this, group, at = i++] { openLink(group->links.value(at).second); });
             row->addWidget(button);

@@ -34,7 +34,7 @@ ExpiryPanel::ExpiryPanel(WriteTarget &target, QWidget *parent)
     : QWidget(parent)
     , m_target(target)
     , m_left(new QLabel(this))
-    , m_opener(new QPushButton(this))
+    , m_opener(newLinkButton(QStringLiteral("timeToLiveOpen"), {}, this))
     , m_popover(new Popover(*this, *m_opener, parent))
     , m_note(makeSentences(QStringLiteral("timeToLiveNote"), m_popover))
     , m_stage(new QCheckBox(tr("Stage"), m_popover))
@@ -51,8 +51,6 @@ ExpiryPanel::ExpiryPanel(WriteTarget &target, QWidget *parent)
     m_left->setObjectName(QStringLiteral("timeToLiveLeft"));
     m_left->setTextFormat(Qt::PlainText);
     m_opener->setAccessibleDescription(m_set->text());
-    m_opener->setObjectName(QStringLiteral("timeToLiveOpen"));
-    setButtonRole(*m_opener, ButtonRole::Link);
     setButtonRole(*m_set, ButtonRole::Main);
     m_popover->setObjectName(QStringLiteral("timeToLivePopover"));
     m_popover->setAccessibleName(m_set->text());

@@ -36,10 +36,8 @@ LeasePanel::LeasePanel(Link &link, WriteTarget &target, QWidget *parent)
     , m_board(*link.leaseBoard())
     , m_others(makeSentences(QStringLiteral("leaseOthers"), &popover()))
     , m_scope(new QComboBox(&popover()))
-    , m_show(new QPushButton(tr("Show Lease"), &popover()))
+    , m_show(newLinkButton(QStringLiteral("leaseShow"), tr("Show Lease"), &popover()))
 {
-    m_show->setObjectName(QStringLiteral("leaseShow"));
-    setButtonRole(*m_show, ButtonRole::Link);
     m_scope->setObjectName(QStringLiteral("leaseScope"));
     m_scope->setAccessibleName(tr("Keys to change"));
     m_scope->addItems({tr("Only this key"), tr("All keys on the lease")});

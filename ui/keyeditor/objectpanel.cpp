@@ -30,20 +30,14 @@ constexpr int maxOwnerLinkWidth = 320;
 ObjectPanel::ObjectPanel(OpenKey &key, QWidget *parent)
     : QWidget(parent)
     , m_key(key)
-    , m_ownerLink(new QPushButton(this))
+    , m_ownerLink(newLinkButton(QStringLiteral("objectOwnerLink"), {}, this))
     , m_ownerText(new CutLabel(this))
-    , m_owned(new QPushButton(tr("Show Dependents"), this))
+    , m_owned(newLinkButton(QStringLiteral("objectOwned"), tr("Show Dependents"), this))
     , m_defect(new Remark(QStringLiteral("objectDefect"), parent, Severity::Warning))
 {
     setObjectName(QStringLiteral("objectPanel"));
-    m_ownerLink->setObjectName(QStringLiteral("objectOwnerLink"));
     m_ownerText->setObjectName(QStringLiteral("objectOwner"));
-    m_owned->setObjectName(QStringLiteral("objectOwned"));
     m_owned->setToolTip(tr("Finds the objects with an ownerReference to this one."));
-    for (QPushButton *const link : {m_ownerLink, m_owned}) {
-        setButtonRole(*link, ButtonRole::Link);
-        link->setAutoDefault(false);
-    }
     m_ownerLink->setMinimumWidth(1); // a long name must not widen the page
     auto *const row = new QHBoxLayout(this);
     row->setContentsMargins(16, 2, 12, 2);

@@ -51,7 +51,7 @@ HistoryPage::HistoryPage(Link &link, OpenKey &key, const SummaryView::Sources &s
     , m_matching(matching)
     , m_views(new QButtonGroup(this))
     , m_title(new KeyLabel(this))
-    , m_allKeys(new QPushButton(tr("All Keys"), this))
+    , m_allKeys(newLinkButton(QStringLiteral("sinceAllKeys"), tr("All Keys"), this))
     , m_facts(new FactsLabel(this))
     , m_from(new BaselineChooser(BaselineChooser::End::From, sources.keys, sources.visits, sources.openTabs,
                                  this))
@@ -82,8 +82,6 @@ FrameRow *HistoryPage::makeHeader(const CommandPlaces &actions)
     m_title->setObjectName(QStringLiteral("historyFolder"));
     m_title->setSeparator(m_link.keys().index().separator());
     m_title->linkFolders();
-    m_allKeys->setObjectName(QStringLiteral("sinceAllKeys"));
-    setButtonRole(*m_allKeys, ButtonRole::Link);
     m_facts->setObjectName(QStringLiteral("historyFacts"));
     QToolButton *const copy = newHeadButton(actions.actionAt(CommandPlace::CopyValue), this);
     copy->setObjectName(QStringLiteral("historyCopy"));

@@ -68,7 +68,7 @@ LoadLine::LoadLine(KeySpace &keys, QWidget *parent)
     , m_keys(keys)
     , m_text(new CutLabel(this))
     , m_progress(new QProgressBar(this))
-    , m_button(new QPushButton(this))
+    , m_button(newLinkButton(QStringLiteral("loadButton"), {}, this))
 {
     setObjectName(QStringLiteral("loadLine"));
     m_text->setObjectName(QStringLiteral("loadText"));
@@ -77,9 +77,6 @@ LoadLine::LoadLine(KeySpace &keys, QWidget *parent)
     m_progress->setRange(0, 1000);
     m_progress->setTextVisible(false);
     m_progress->setFixedSize(80, 4);
-    m_button->setObjectName(QStringLiteral("loadButton"));
-    m_button->setAutoDefault(false);
-    setButtonRole(*m_button, ButtonRole::Link);
     connect(m_button, &QPushButton::clicked, this, &LoadLine::act);
 
     parts().setContentsMargins(12, 0, 8, 1);

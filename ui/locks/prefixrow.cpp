@@ -17,11 +17,9 @@ namespace etcdscope {
 PrefixRow::PrefixRow(KeySpace &keys, QWidget *parent)
     : QWidget(parent)
     , m_label(plainLabel({}, this))
-    , m_link(new QPushButton(tr("Add Prefix…"), this))
+    , m_link(newLinkButton(QStringLiteral("locksPrefixLink"), tr("Add Prefix…"), this))
     , m_field(new PrefixField(QStringLiteral("locksPrefixes"), &keys, this))
 {
-    m_link->setObjectName(QStringLiteral("locksPrefixLink"));
-    setButtonRole(*m_link, ButtonRole::Link);
     m_field->setMode(PrefixField::Mode::Prefixes);
     m_field->setAccessibleName(tr("Extra prefixes"));
     m_field->setPlaceholderText(tr("Space-separated prefixes"));

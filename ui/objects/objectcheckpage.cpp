@@ -44,7 +44,7 @@ ObjectCheckPage::ObjectCheckPage(Session &session, const ApiServerPrefixes &pref
     , m_state(new CutLabel(this))
     , m_chooser(new EncryptionChooser(m_link.keys().preferences(), this))
     , m_progress(new JobBar(QStringLiteral("objectCheckProgress"), this))
-    , m_run(new QPushButton(this))
+    , m_run(newLinkButton(QStringLiteral("objectCheckRun"), {}, this))
     , m_gaps(new NoteLine(Glyph::Warning, QStringLiteral("objectCheckGaps"), this))
     , m_remarks(new NoteLine(Glyph::Information, QStringLiteral("objectCheckRemarks"), this))
     , m_belowNotes(newLine(this))
@@ -81,8 +81,6 @@ void ObjectCheckPage::buildLayout(QAction *back)
     m_title->setObjectName(QStringLiteral("objectCheckTitle"));
     makeBold(m_title);
     m_state->setObjectName(QStringLiteral("objectCheckState"));
-    m_run->setObjectName(QStringLiteral("objectCheckRun"));
-    setButtonRole(*m_run, ButtonRole::Link);
     m_nothing->setObjectName(QStringLiteral("objectCheckNothing"));
     m_progress->setFixedSize(160, 8);
 

@@ -175,12 +175,10 @@ CompletionPopup::CompletionPopup(QLineEdit &field)
     connect(m_list, &QListWidget::clicked, this,
             [this](const QModelIndex &index) { chooseRow(index.row()); });
 
-    auto *const help = new QPushButton(tr("Query Syntax"), m_foot);
-    help->setObjectName(QStringLiteral("queryHelp"));
+    auto *const help = newLinkButton(QStringLiteral("queryHelp"), tr("Query Syntax"), m_foot);
     help->setAccessibleName(help->text());
     help->setFocusPolicy(Qt::NoFocus); // keyboard users press F1 instead
     help->setAutoDefault(false);
-    setButtonRole(*help, ButtonRole::Link);
     connect(help, &QPushButton::clicked, this, [this] { handleKey(Qt::Key_F1); });
     auto *const foot = new QHBoxLayout(m_foot);
     foot->setContentsMargins(completionGap, 3, 4, 3);

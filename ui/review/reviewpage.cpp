@@ -34,8 +34,8 @@ ReviewPage::ReviewPage(QWidget *parent)
     , m_nothing(new EmptyView(this))
     , m_pager(new FrameRow(FrameRow::Kind::Section, this))
     , m_place(plainLabel({}, this))
-    , m_previous(new QPushButton(tr("Previous"), this))
-    , m_next(new QPushButton(tr("Next"), this))
+    , m_previous(newLinkButton(QStringLiteral("reviewPrevious"), tr("Previous"), this))
+    , m_next(newLinkButton(QStringLiteral("reviewNext"), tr("Next"), this))
     , m_copy(DiffCopier::newButton(QStringLiteral("review"), this))
     , m_copier(new DiffCopier(this))
 {
@@ -43,8 +43,6 @@ ReviewPage::ReviewPage(QWidget *parent)
     m_title->setObjectName(QStringLiteral("reviewTitle"));
     m_nothing->setObjectName(QStringLiteral("reviewNothing"));
     m_place->setObjectName(QStringLiteral("reviewPlace"));
-    m_previous->setObjectName(QStringLiteral("reviewPrevious"));
-    m_next->setObjectName(QStringLiteral("reviewNext"));
     makeBold(m_title);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     head->parts().addWidget(m_title, 1);
@@ -52,10 +50,8 @@ ReviewPage::ReviewPage(QWidget *parent)
     head->parts().addLayout(newSegments(
         *m_manner, {{tr("Unified"), "reviewUnified"}, {tr("Side by Side"), "reviewSideBySide"}}, this));
     m_pager->parts().addWidget(m_place, 1);
-    for (QPushButton *const button : {m_previous, m_next}) {
-        setButtonRole(*button, ButtonRole::Link);
+    for (QPushButton *const button : {m_previous, m_next})
         m_pager->parts().addWidget(button);
-    }
     m_scroll->widget()->setBackgroundRole(QPalette::Base);
     m_scroll->widget()->setAutoFillBackground(true);
     newColumn(m_scroll->widget())->addStretch(1);

@@ -29,27 +29,21 @@ TableQueryLine::TableQueryLine(FolderTable &table, QueryField &field, QWidget *p
     : QWidget(parent)
     , m_table(table)
     , m_line(new QueryLine(this))
-    , m_stop(new QPushButton(this))
-    , m_readAll(new QPushButton(tr("Load All"), this))
-    , m_allKeys(new QPushButton(tr("Search All Keys"), this))
+    , m_stop(newLinkButton(QStringLiteral("tableFilterStop"), {}, this))
+    , m_readAll(newLinkButton(QStringLiteral("tableReadAll"), tr("Load All"), this))
+    , m_allKeys(newLinkButton(QStringLiteral("tableSearchAllKeys"), tr("Search All Keys"), this))
 {
     m_line->setObjectName(QStringLiteral("tableQueryLine"));
     m_line->setContentsMargins(12, 4, 12, 4);
-    m_stop->setObjectName(QStringLiteral("tableFilterStop"));
-    setButtonRole(*m_stop, ButtonRole::Link);
     auto *const lineRow = new QHBoxLayout;
     lineRow->setContentsMargins(0, 0, 12, 0);
     lineRow->addWidget(m_line, 1);
     lineRow->addWidget(m_stop);
-    m_readAll->setObjectName(QStringLiteral("tableReadAll"));
-    m_allKeys->setObjectName(QStringLiteral("tableSearchAllKeys"));
     auto *const links = new QHBoxLayout;
     links->setContentsMargins(12, 0, 12, 0);
     links->setSpacing(12);
-    for (QPushButton *const link : {m_readAll, m_allKeys}) {
-        setButtonRole(*link, ButtonRole::Link);
+    for (QPushButton *const link : {m_readAll, m_allKeys})
         links->addWidget(link);
-    }
     links->addStretch(1);
     QVBoxLayout *const column = newColumn(this);
     ReadingLine *const reading = field.makeInterpretationLine(this);

@@ -71,7 +71,7 @@ SlowRequestView::SlowRequestView(LogSet &logs, QWidget *parent)
           GroupedList::Lines::Two, [this](const QByteArray &id, int column) { return cellOf(id, column); },
           this))
     , m_note(makeSentences(u"slowNote"_s, this))
-    , m_lines(new QPushButton(tr("Show Log Lines"), this))
+    , m_lines(newLinkButton(u"slowLines"_s, tr("Show Log Lines"), this))
 {
     setObjectName(u"slowRequests"_s);
     m_summary->setContentsMargins(16, 8, 16, 8);
@@ -81,8 +81,6 @@ SlowRequestView::SlowRequestView(LogSet &logs, QWidget *parent)
     m_note->setText(tr("By default, etcd logs the client only for requests over 300 ms.")
                         .replace(u" ms"_s, u"\u00a0ms"_s));
     m_note->setForegroundRole(QPalette::PlaceholderText);
-    m_lines->setObjectName(u"slowLines"_s);
-    setButtonRole(*m_lines, ButtonRole::Link);
 
     auto *const foot = new QHBoxLayout;
     foot->setContentsMargins(16, 6, 12, 6);

@@ -60,7 +60,7 @@ EventPanel::EventPanel(const EventLog &log, const QList<MessageBar *> &notices, 
     , m_count(new CutLabel(this))
     , m_follow(new QCheckBox(tr("Follow"), this))
     , m_line(new QueryLine(this))
-    , m_stop(new QPushButton(this))
+    , m_stop(newLinkButton(QStringLiteral("eventSearchStop"), {}, this))
     , m_table(new RowTable(*m_model, {18, 11, 0, 17, 0}, this))
     , m_nothing(new EmptyView(this))
     , m_view(new ValueChangeView(QStringLiteral("event"), this))
@@ -73,8 +73,6 @@ EventPanel::EventPanel(const EventLog &log, const QList<MessageBar *> &notices, 
     m_filter->setAccessibleName(m_filter->placeholderText());
     m_line->setObjectName(QStringLiteral("eventQueryLine"));
     m_line->setContentsMargins(12, 4, 12, 4);
-    m_stop->setObjectName(QStringLiteral("eventSearchStop"));
-    setButtonRole(*m_stop, ButtonRole::Link);
     auto *const facts = new QWidget(this);
     auto *const lineRow = new QHBoxLayout(facts);
     lineRow->setContentsMargins(0, 0, 12, 0);

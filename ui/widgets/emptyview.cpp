@@ -74,11 +74,10 @@ void EmptyView::setLinks(const QString &heading, const QStringList &names)
     column->addWidget(plainLabel(heading, m_links), 0, Qt::AlignHCenter);
     for (qsizetype index = 0; index < names.size(); ++index) {
         QString shown = fontMetrics().elidedText(names[index], Qt::ElideLeft, width() - 96);
-        auto *const link = new QPushButton(shown.replace(u'&', QLatin1String("&&")), m_links);
-        link->setObjectName(QStringLiteral("emptyLink"));
+        auto *const link =
+            newLinkButton(QStringLiteral("emptyLink"), shown.replace(u'&', QLatin1String("&&")), m_links);
         link->setAccessibleName(names[index]);
         link->setAutoDefault(false);
-        setButtonRole(*link, ButtonRole::Link);
         column->addWidget(link, 0, Qt::AlignHCenter);
         connect(link, &QPushButton::clicked, this, [this, index] { emit linkActivated(index); });
     }

@@ -13,6 +13,7 @@
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QPainter>
+#include <QPushButton>
 #include <QScopeGuard>
 #include <QStyleOption>
 #include <QTabBar>
@@ -74,6 +75,14 @@ void setButtonRole(QAbstractButton &button, ButtonRole role)
 {
     button.setProperty(roleProperty, int(role));
     button.update();
+}
+
+QPushButton *newLinkButton(const QString &name, const QString &text, QWidget *parent)
+{
+    auto *const link = new QPushButton(text, parent);
+    link->setObjectName(name);
+    setButtonRole(*link, ButtonRole::Link);
+    return link;
 }
 
 void joinButtons(const QList<QAbstractButton *> &buttons)

@@ -5,6 +5,7 @@
 #include <QProxyStyle>
 
 class QAbstractButton;
+class QPushButton;
 
 namespace etcdscope {
 
@@ -18,6 +19,8 @@ enum class ButtonRole {
 
 /// Only FlatStyle shows the role.
 void setButtonRole(QAbstractButton &button, ButtonRole role);
+/// Makes a button with the role Link. `name` is its object name.
+[[nodiscard]] QPushButton *newLinkButton(const QString &name, const QString &text, QWidget *parent);
 
 /// Shows these buttons, which stand side by side, as one control with several parts.
 void joinButtons(const QList<QAbstractButton *> &buttons);

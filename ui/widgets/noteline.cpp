@@ -17,10 +17,8 @@ NoteLine::NoteLine(Glyph glyph, const QString &name, QWidget *parent)
     : QWidget(parent)
     , m_glyph(glyph)
     , m_text(makeSentences(name, this))
-    , m_link(new QPushButton(this))
+    , m_link(newLinkButton(name + QLatin1String("Link"), {}, this))
 {
-    m_link->setObjectName(name + QLatin1String("Link"));
-    setButtonRole(*m_link, ButtonRole::Link);
     connect(m_link, &QPushButton::clicked, this, &NoteLine::linkClicked);
     auto *const layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 2, 0, 2);

@@ -38,11 +38,9 @@ QLabel *label(const char *name, QWidget *parent)
 
 QPushButton *newStatusLink(const char *name, const QString &text, QWidget *parent)
 {
-    auto *const link = new QPushButton(text, parent);
-    link->setObjectName(QLatin1String(name));
+    auto *const link = newLinkButton(QLatin1String(name), text, parent);
     link->setFixedHeight(parent->fontMetrics().height() + 2);
     link->setFocusPolicy(Qt::TabFocus);
-    setButtonRole(*link, ButtonRole::Link);
     return link;
 }
 

@@ -151,10 +151,8 @@ QWidget *ProblemList::makeRow(qsizetype index)
 
     // A row is reused if a new report has the same text, so its buttons look up the problem on each click.
     const auto addLink = [&](const char *name, const QString &label, auto act) {
-        auto *const link = new QPushButton(label, row);
-        link->setObjectName(m_name + QLatin1String(name));
+        auto *const link = newLinkButton(m_name + QLatin1String(name), label, row);
         link->setAccessibleDescription(sentence->text());
-        setButtonRole(*link, ButtonRole::Link);
         connect(link, &QPushButton::clicked, this, [this, index, act] {
             if (index < m_report.rows.size())
                 act(ProblemReport::Row(m_report.rows.at(index)));

@@ -28,7 +28,7 @@ QueryStatus::QueryStatus(KeySpace &keys, ConditionSearch &search, QWidget *paren
     , m_columns(new ColumnCheck(keys, search, this))
     , m_line(new QueryLine(this))
     , m_progress(new QProgressBar(this))
-    , m_stop(new QPushButton(this))
+    , m_stop(newLinkButton(QStringLiteral("queryStop"), {}, this))
 {
     setObjectName(QStringLiteral("queryStatus"));
     m_progress->setObjectName(QStringLiteral("queryProgress"));
@@ -36,9 +36,6 @@ QueryStatus::QueryStatus(KeySpace &keys, ConditionSearch &search, QWidget *paren
     m_progress->setTextVisible(false);
     m_progress->setRange(0, 1'000);
     m_progress->setFixedSize(80, 4);
-    m_stop->setObjectName(QStringLiteral("queryStop"));
-    m_stop->setAutoDefault(false);
-    setButtonRole(*m_stop, ButtonRole::Link);
     auto *const row = new QHBoxLayout(this);
     row->setContentsMargins(12, 5, 8, 6);
     row->addWidget(m_line, 1);

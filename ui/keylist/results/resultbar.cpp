@@ -21,14 +21,11 @@ ResultBar::ResultBar(Source source, QWidget *parent)
     : FrameRow(Kind::Actions, parent)
     , m_source(source)
     , m_label(plainLabel({}, this))
-    , m_selectAll(new QPushButton(tr("Select All"), this))
+    , m_selectAll(newLinkButton(QStringLiteral("resultSelectAll"), tr("Select All"), this))
 {
     setObjectName(QStringLiteral("resultBar"));
     m_label->setObjectName(QStringLiteral("resultScope"));
     m_label->setForegroundRole(QPalette::PlaceholderText);
-    m_selectAll->setObjectName(QStringLiteral("resultSelectAll"));
-    m_selectAll->setAutoDefault(false);
-    setButtonRole(*m_selectAll, ButtonRole::Link);
     connect(m_selectAll, &QPushButton::clicked, this, &ResultBar::selectAllRequested);
     parts().setContentsMargins(12, parts().contentsMargins().top(), 4, parts().contentsMargins().bottom());
     parts().setSpacing(4); // tight, so that all buttons fit into half a window

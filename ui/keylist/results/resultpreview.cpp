@@ -33,7 +33,7 @@ ResultPreview::ResultPreview(KeySpace &keys, QWidget *parent)
     , m_keys(keys)
     , m_title(new KeyLabel(this))
     , m_note(new CutLabel(this))
-    , m_open(new QPushButton(tr("Open Key"), this))
+    , m_open(newLinkButton(QStringLiteral("resultOpen"), tr("Open Key"), this))
     , m_text(new RowTextView(this))
 {
     setObjectName(QStringLiteral("resultPreview"));
@@ -41,8 +41,6 @@ ResultPreview::ResultPreview(KeySpace &keys, QWidget *parent)
     m_title->setSeparator(keys.index().separator());
     m_note->setObjectName(QStringLiteral("resultNote"));
     m_note->setForegroundRole(QPalette::PlaceholderText);
-    m_open->setObjectName(QStringLiteral("resultOpen"));
-    setButtonRole(*m_open, ButtonRole::Link);
     m_text->setObjectName(QStringLiteral("resultLines"));
     m_text->setAccessibleName(tr("Matching lines"));
     m_text->setMinimumHeight(listRowHeight(fontMetrics()));

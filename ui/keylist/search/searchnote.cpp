@@ -19,10 +19,10 @@ SearchNote::SearchNote(QWidget *parent)
     , m_fault(new CutLabel(this))
     , m_scope(new CutLabel(this))
     , m_progress(new QProgressBar(this))
-    , m_exact(new QPushButton(tr("Exact Text"), this))
-    , m_stop(new QPushButton(this))
-    , m_server(new QPushButton(this))
-    , m_back(new QPushButton(tr("Loaded Keys"), this))
+    , m_exact(newLinkButton(QStringLiteral("searchExactText"), tr("Exact Text"), this))
+    , m_stop(newLinkButton(QStringLiteral("searchStop"), {}, this))
+    , m_server(newLinkButton(QStringLiteral("searchServer"), {}, this))
+    , m_back(newLinkButton(QStringLiteral("searchLoaded"), tr("Loaded Keys"), this))
 {
     setObjectName(QStringLiteral("searchNote"));
     m_fault->setObjectName(QStringLiteral("searchFault"));
@@ -32,21 +32,15 @@ SearchNote::SearchNote(QWidget *parent)
     m_progress->setTextVisible(false);
     m_progress->setRange(0, 1'000);
     m_progress->setFixedSize(80, 4);
-    m_exact->setObjectName(QStringLiteral("searchExactText"));
     m_exact->setAccessibleName(m_exact->text());
     m_exact->setToolTip(tr("Searches for the text exactly as you typed it"));
     m_exact->hide();
-    m_stop->setObjectName(QStringLiteral("searchStop"));
-    m_server->setObjectName(QStringLiteral("searchServer"));
-    m_back->setObjectName(QStringLiteral("searchLoaded"));
     m_back->setAccessibleName(tr("Loaded Keys"));
     m_back->setToolTip(tr("Back to the matches among the loaded keys"));
     parts().setContentsMargins(12, 0, 8, 1);
     parts().addWidget(m_fault, 1);
     parts().addWidget(m_scope, 1);
     for (QPushButton *button : {m_exact, m_stop, m_server, m_back}) {
-        setButtonRole(*button, ButtonRole::Link);
-        button->setAutoDefault(false);
         parts().addWidget(button);
         if (button == m_exact) {
             parts().addStretch();
