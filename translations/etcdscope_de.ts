@@ -9824,10 +9824,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Nur %1 von %2 Schlüsseln wurden geschrieben.</translation>
     </message>
     <message>
-        <source>Keys that another client has changed in the meantime were skipped.</source>
-        <translation>Inzwischen von anderen Clients geänderte Schlüssel wurden übersprungen.</translation>
-    </message>
-    <message>
         <source>The lease does not exist. It may have expired.</source>
         <translation>Die Lease existiert nicht. Sie ist möglicherweise abgelaufen.</translation>
     </message>
@@ -9835,6 +9831,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>%1 %2</source>
         <comment>two sentences</comment>
         <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>Keys that another client has changed in the meantime were skipped. Check them, and try again.</source>
+        <translation>Inzwischen von anderen Clients geänderte Schlüssel wurden übersprungen. Prüfen Sie sie, und versuchen Sie es erneut.</translation>
     </message>
 </context>
 <context>
@@ -22238,10 +22238,6 @@ Nicht verfügbar: %2</translation>
         <translation>Leere Verzeichnisse werden zusätzlich zu den Schlüsseln exportiert.</translation>
     </message>
     <message>
-        <source>slot %1 · %2</source>
-        <translation>Slot %1 · %2</translation>
-    </message>
-    <message>
         <source>One line per key, with its exact bytes and its TTL. An import restores both.</source>
         <translation>Eine Zeile je Schlüssel mit seinen genauen Bytes und seiner TTL. Ein Import stellt beides wieder her.</translation>
     </message>
@@ -22472,17 +22468,6 @@ Nicht verfügbar: %2</translation>
         <source>%1:</source>
         <comment>the label of a field</comment>
         <translation>%1:</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::FieldSheet</name>
-    <message>
-        <source>Fill in the field first.</source>
-        <translation>Füllen Sie zuerst das Feld aus.</translation>
-    </message>
-    <message>
-        <source>Your entry “%1” is kept.</source>
-        <translation>Ihre Eingabe „%1“ bleibt erhalten.</translation>
     </message>
 </context>
 <context>
@@ -23286,37 +23271,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Line or line:column (last line: %1)</source>
         <translation>Zeile oder Zeile:Spalte (letzte Zeile: %1)</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::GrantSheet</name>
-    <message>
-        <source>Grant</source>
-        <translation>Anlegen</translation>
-    </message>
-    <message>
-        <source>&amp;TTL</source>
-        <translation>&amp;TTL</translation>
-    </message>
-    <message>
-        <source>automatic</source>
-        <translation>automatisch</translation>
-    </message>
-    <message>
-        <source>Grant a lease in %1</source>
-        <translation>Lease in %1 anlegen</translation>
-    </message>
-    <message>
-        <source>&amp;ID (hex)</source>
-        <translation>&amp;ID (hex)</translation>
-    </message>
-    <message>
-        <source>The ID must be a hexadecimal number from 1 to 7fffffffffffffff.</source>
-        <translation>Die ID muss eine Hexadezimalzahl von 1 bis 7fffffffffffffff sein.</translation>
-    </message>
-    <message>
-        <source>Keep &amp;alive in this tab</source>
-        <translation>In diesem Tab a&amp;ktiv halten</translation>
     </message>
 </context>
 <context>
@@ -24629,6 +24583,10 @@ Nicht verfügbar: %2</translation>
         <source>Widen</source>
         <translation>Verbreitern</translation>
     </message>
+    <message>
+        <source>List actions</source>
+        <translation>Listenaktionen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyChangeSource</name>
@@ -25149,10 +25107,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Too many rows selected</source>
         <translation>Zu viele Zeilen ausgewählt</translation>
-    </message>
-    <message>
-        <source>Key actions</source>
-        <translation>Schlüsselaktionen</translation>
     </message>
     <message>
         <source>A snapshot has no address to link to.</source>
@@ -25933,6 +25887,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Similar names:</source>
         <translation>Ähnliche Namen:</translation>
+    </message>
+    <message>
+        <source>Key actions</source>
+        <translation>Schlüsselaktionen</translation>
     </message>
 </context>
 <context>
@@ -26797,6 +26755,38 @@ Nicht verfügbar: %2</translation>
         <source>Select one lease.</source>
         <translation>Wählen Sie eine einzelne Lease.</translation>
     </message>
+    <message>
+        <source>Grant a lease in %1</source>
+        <translation>Lease in %1 anlegen</translation>
+    </message>
+    <message>
+        <source>Grant</source>
+        <translation>Gewähren</translation>
+    </message>
+    <message>
+        <source>&amp;TTL</source>
+        <translation>&amp;TTL</translation>
+    </message>
+    <message>
+        <source>&amp;ID (hex)</source>
+        <translation>&amp;ID (hex)</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>automatisch</translation>
+    </message>
+    <message>
+        <source>Keep &amp;alive in this tab</source>
+        <translation>In diesem Tab a&amp;ktiv halten</translation>
+    </message>
+    <message>
+        <source>The ID must be a hexadecimal number from 1 to 7fffffffffffffff.</source>
+        <translation>Die ID muss eine Hexadezimalzahl von 1 bis 7fffffffffffffff sein.</translation>
+    </message>
+    <message>
+        <source>Fill in the field first.</source>
+        <translation>Füllen Sie zuerst das Feld aus.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LinkOpener</name>
@@ -26890,13 +26880,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The link has an unknown or invalid parameter after “?”. If “?” belongs to the key, write %3F.</source>
         <translation>Der Link hat nach „?“ einen unbekannten oder ungültigen Parameter. Gehört „?“ zum Schlüssel, schreiben Sie %3F.</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::ListButtons</name>
-    <message>
-        <source>List actions</source>
-        <translation>Listenaktionen</translation>
     </message>
 </context>
 <context>
@@ -27513,6 +27496,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Txn condition copied</source>
         <translation>Txn-Bedingung kopiert</translation>
+    </message>
+    <message>
+        <source>Fill in the field first.</source>
+        <translation>Füllen Sie zuerst das Feld aus.</translation>
     </message>
 </context>
 <context>

@@ -9759,10 +9759,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>%2 个键中只写入了 %1 个。</translation>
     </message>
     <message>
-        <source>Keys that another client has changed in the meantime were skipped.</source>
-        <translation>已跳过在此期间被其他客户端更改的键。</translation>
-    </message>
-    <message>
         <source>The lease does not exist. It may have expired.</source>
         <translation>租约不存在，可能已过期。</translation>
     </message>
@@ -9770,6 +9766,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>%1 %2</source>
         <comment>two sentences</comment>
         <translation>%1%2</translation>
+    </message>
+    <message>
+        <source>Keys that another client has changed in the meantime were skipped. Check them, and try again.</source>
+        <translation>已跳过在此期间被其他客户端更改的键。请检查后重试。</translation>
     </message>
 </context>
 <context>
@@ -22039,10 +22039,6 @@ Not available: %2</source>
         <translation>除键之外，空目录也会导出。</translation>
     </message>
     <message>
-        <source>slot %1 · %2</source>
-        <translation>槽位 %1 · %2</translation>
-    </message>
-    <message>
         <source>One line per key, with its exact bytes and its TTL. An import restores both.</source>
         <translation>每个键一行，包含其精确字节和 TTL。导入时两者都会恢复。</translation>
     </message>
@@ -22270,17 +22266,6 @@ Not available: %2</source>
         <source>%1:</source>
         <comment>the label of a field</comment>
         <translation>%1：</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::FieldSheet</name>
-    <message>
-        <source>Fill in the field first.</source>
-        <translation>请先填写此项。</translation>
-    </message>
-    <message>
-        <source>Your entry “%1” is kept.</source>
-        <translation>你输入的“%1”已保留。</translation>
     </message>
 </context>
 <context>
@@ -23073,37 +23058,6 @@ Not available: %2</source>
     <message>
         <source>Line or line:column (last line: %1)</source>
         <translation>行号或“行:列”（最后一行：%1）</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::GrantSheet</name>
-    <message>
-        <source>Grant</source>
-        <translation>创建</translation>
-    </message>
-    <message>
-        <source>&amp;TTL</source>
-        <translation>&amp;TTL</translation>
-    </message>
-    <message>
-        <source>automatic</source>
-        <translation>自动</translation>
-    </message>
-    <message>
-        <source>Grant a lease in %1</source>
-        <translation>在 %1 中创建租约</translation>
-    </message>
-    <message>
-        <source>&amp;ID (hex)</source>
-        <translation>&amp;ID（十六进制）</translation>
-    </message>
-    <message>
-        <source>The ID must be a hexadecimal number from 1 to 7fffffffffffffff.</source>
-        <translation>ID 必须是 1 到 7fffffffffffffff 之间的十六进制数。</translation>
-    </message>
-    <message>
-        <source>Keep &amp;alive in this tab</source>
-        <translation>在此标签页中保活(&amp;A)</translation>
     </message>
 </context>
 <context>
@@ -24405,6 +24359,10 @@ Not available: %2</source>
         <source>Widen</source>
         <translation>加宽</translation>
     </message>
+    <message>
+        <source>List actions</source>
+        <translation>列表操作</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyChangeSource</name>
@@ -24924,10 +24882,6 @@ Not available: %2</source>
     <message>
         <source>Too many rows selected</source>
         <translation>所选行过多</translation>
-    </message>
-    <message>
-        <source>Key actions</source>
-        <translation>键操作</translation>
     </message>
     <message>
         <source>A snapshot has no address to link to.</source>
@@ -25700,6 +25654,10 @@ Not available: %2</source>
     <message>
         <source>Similar names:</source>
         <translation>相似的名称：</translation>
+    </message>
+    <message>
+        <source>Key actions</source>
+        <translation>键操作</translation>
     </message>
 </context>
 <context>
@@ -26561,6 +26519,38 @@ Not available: %2</source>
         <source>Select one lease.</source>
         <translation>请只选择一个租约。</translation>
     </message>
+    <message>
+        <source>Grant a lease in %1</source>
+        <translation>在 %1 中创建租约</translation>
+    </message>
+    <message>
+        <source>Grant</source>
+        <translation>授予</translation>
+    </message>
+    <message>
+        <source>&amp;TTL</source>
+        <translation>&amp;TTL</translation>
+    </message>
+    <message>
+        <source>&amp;ID (hex)</source>
+        <translation>&amp;ID（十六进制）</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>Keep &amp;alive in this tab</source>
+        <translation>在此标签页中保活(&amp;A)</translation>
+    </message>
+    <message>
+        <source>The ID must be a hexadecimal number from 1 to 7fffffffffffffff.</source>
+        <translation>ID 必须是 1 到 7fffffffffffffff 之间的十六进制数。</translation>
+    </message>
+    <message>
+        <source>Fill in the field first.</source>
+        <translation>请先填写此项。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LinkOpener</name>
@@ -26654,13 +26644,6 @@ Not available: %2</source>
     <message>
         <source>The link has an unknown or invalid parameter after “?”. If “?” belongs to the key, write %3F.</source>
         <translation>链接中“?”之后有未知或无效的参数。如果“?”是键的一部分，请写作 %3F。</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::ListButtons</name>
-    <message>
-        <source>List actions</source>
-        <translation>列表操作</translation>
     </message>
 </context>
 <context>
@@ -27275,6 +27258,10 @@ Not available: %2</source>
     <message>
         <source>Txn condition copied</source>
         <translation>已复制事务条件</translation>
+    </message>
+    <message>
+        <source>Fill in the field first.</source>
+        <translation>请先填写此项。</translation>
     </message>
 </context>
 <context>
