@@ -144,6 +144,20 @@ private slots:
         }
     }
 
+    void workOfVersion9HasItsHistoryBesideIt()
+    {
+        const QString path = WorkKeeper::filesIn(dataPath(u"stored/1.5.0/data/work"_s), u"*.work"_s).value(0);
+        const QByteArray bytes = bytesOf(path);
+        QCOMPARE(bytes.mid(bytes.indexOf('\n') + 1 + 32, 4).toHex(), "00000009"); // after the checksum
+        const auto work = SavedWork::fromBytes(bytes);
+        QVERIFY(work && work->drafts.size() == 1 && work->staged.size() == 1 && work->runs.empty());
+        QCOMPARE(work->drafts[0].value, "draft-after");
+        QCOMPARE(work->staged[0]->write.value, "staged-after");
+        const auto history = SavedWork::fromBytes(bytesOf(path + u".history"_s));
+        QVERIFY(history && history->runs.size() == 1);
+        QCOMPARE(history->runs[0].at(0).key, "/keep/saved");
+    }
+
     void theFinalBuildsOf130And140Open_data()
     {
         QTest::addColumn<qsizetype>("connections");
