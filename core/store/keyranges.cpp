@@ -80,9 +80,12 @@ bool KeyRanges::covers(const KeyRange &range) const
 KeyRanges KeyRanges::within(const KeyRange &bounds) const
 {
     KeyRanges both;
-    for (const KeyRange &range : m_ranges) {
-        const KeyRange shared = intersection(range, bounds);
-        if (!shared.isEmpty())
+    const KeyBound end = boundOf(bounds);
+    auto range = std::ranges::upper_bound(m_ranges, bounds.begin, isLess, &KeyRange::begin);
+    if (range != m_ranges.begin())
+        --range; // it may reach into the bounds
+    for (; range != m_ranges.end() && (!end || isLess(range->begin, *end)); ++range) {
+        if (const KeyRange shared = intersection(*range, bounds); !shared.isEmpty())
             both.m_ranges.push_back(shared);
     }
     return both;

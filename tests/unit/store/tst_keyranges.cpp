@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/store/keyranges.h"
+#include "tests/support/seeds.h"
 #include "tests/support/testclass.h"
 
+#include <QRandomGenerator>
 #include <QTest>
 
 using namespace etcdscope;
@@ -17,6 +19,7 @@ private slots:
     void contains();
     void covers();
     void within();
+    void withinAndMinusAgreeWithEachKey();
     void with();
     void hull();
 };
@@ -104,6 +107,32 @@ void TestKeyRanges::within()
         KeyRanges(std::vector{KeyRange::span("/a/m", "/a0"), KeyRange::prefix("/b/"), KeyRange::from("x")}));
     QCOMPARE(KeyRanges::prefixes({}).within(ranges), ranges);
     QCOMPARE(KeyRanges::prefixes({"/a", "/b/1"}).within(ranges), KeyRanges::prefixes({"/a/", "/b/1"}));
+}
+
+void TestKeyRanges::withinAndMinusAgreeWithEachKey()
+{
+    QRandomGenerator random(testSeed(1));
+    const auto letter = [&random] { return QByteArray(1, char('a' + random.bounded(12))); };
+    const auto someRanges = [&] {
+        std::vector<KeyRange> ranges;
+        for (int count = random.bounded(6); count > 0; --count) {
+            const QByteArray begin = letter();
+            ranges.push_back(
+                std::vector{KeyRange::single(begin), KeyRange::prefix(begin), KeyRange::from(begin),
+                            KeyRange::span(begin, std::max(begin, letter()))}[random.bounded(4U)]);
+        }
+        return KeyRanges(ranges);
+    };
+    for (int round = 0; round < 500; ++round) {
+        const KeyRanges one = someRanges();
+        const KeyRanges other = someRanges();
+        for (char first = 'a'; first < 'n'; ++first) {
+            for (const QByteArray &key : {QByteArray(1, first), QByteArray(2, first)}) {
+                QCOMPARE(one.within(other).contains(key), one.contains(key) && other.contains(key));
+                QCOMPARE(one.minus(other).contains(key), one.contains(key) && !other.contains(key));
+            }
+        }
+    }
 }
 
 void TestKeyRanges::with()
