@@ -4,6 +4,7 @@
 #include "core/base/resetlater.h"
 #include "core/keys/keycuts.h"
 #include "core/keys/keyindex.h"
+#include "core/store/readsteps.h"
 
 #include <QByteArrayView>
 #include <QElapsedTimer>
@@ -40,12 +41,50 @@ qint64 pacedPartSize(qint64 size, qint64 keySize, qint64 time, int roundTrip)
     return std::max(smallestPartBytes / keySize, size * wantedTime / std::max(time, wantedTime / 2));
 }
 
+/// Single keys as one listing. Thousands of selected rows would otherwise cost a round trip each.
+class SingleKeysListing final : public Listing
+{
+public:
+    SingleKeysListing(KeyStore &store, const std::vector<KeyRange> &keys, const ListQuery &query)
+        : m_at(query.at)
+    {
+        std::vector<ReadStep> steps;
+        steps.reserve(keys.size());
+        for (const KeyRange &key : keys)
+            steps.push_back({.range = key, .keysOnly = query.keysOnly, .at = m_at});
+        m_reading = readSteps(store, std::move(steps), DeniedKeys::Fail);
+        m_reading.then(this, [this](const Result<std::vector<Entry>> &entries) {
+            if (!entries)
+                return emit finished(entries.error());
+            for (const Entry &entry : *entries)
+                m_pending.append(entry.key, entry.value,
+                                 {.createRevision = entry.createRevision,
+                                  .modRevision = entry.modRevision,
+                                  .version = entry.version,
+                                  .lease = entry.lease});
+            m_total = m_pending.size();
+            emit finished(std::nullopt);
+        });
+    }
+
+    [[nodiscard]] Position position() const override { return m_at; }
+    [[nodiscard]] qint64 total() const override { return m_total; }
+    [[nodiscard]] bool more() const override { return false; }
+    void setPaused(bool) override {} // a scan in order never pauses a part
+
+private:
+    const Position m_at;
+    Call<std::vector<Entry>> m_reading;
+    qint64 m_total = 0;
+};
+
 } // namespace
 
 struct RangeScan::Part
 {
     std::unique_ptr<Listing> listing;
     KeyRange range;
+    std::vector<KeyRange> singles; // if the part is several single keys; `range` is the first
     QByteArray firstKey;
     QByteArray lastKey; // of those that were taken
     qint64 keys = 0;
@@ -83,7 +122,6 @@ void RangeScan::startEach(std::vector<KeyRange> ranges, Position at)
     m_knowsSizes = false;
     m_retry = {};
     m_total = m_keys = m_bytes = 0;
-    m_rangeCount = ranges.size();
     m_ranges = std::move(ranges);
     std::ranges::reverse(m_ranges);
     resume();
@@ -99,8 +137,11 @@ void RangeScan::stop()
 void RangeScan::requeueParts()
 {
     for (const auto &part : m_parts) {
-        m_ranges.push_back(part->lastKey.isEmpty() ? part->range
-                                                   : part->range.startingAt(successorOf(part->lastKey)));
+        if (part->singles.empty())
+            m_ranges.push_back(part->lastKey.isEmpty() ? part->range
+                                                       : part->range.startingAt(successorOf(part->lastKey)));
+        else if (part->keys == 0) // they arrive all at once
+            m_ranges.insert(m_ranges.end(), part->singles.rbegin(), part->singles.rend());
         resetLater(part->listing, this);
     }
     m_parts.clear();
@@ -175,7 +216,10 @@ void RangeScan::pump()
         part->wantedKeys = m_partSize;
         part->isStreamed = streams;
         part->age.start();
-        part->listing = m_store.list(query);
+        part->singles = takeSingleKeys(*range);
+        part->listing = part->singles.empty()
+                            ? m_store.list(query)
+                            : std::make_unique<SingleKeysListing>(m_store, part->singles, query);
         connect(part->listing.get(), &Listing::received, this, [this, part] {
             if (!take(*part, isInOrder() ? 0 : batchBytes))
                 return;
@@ -232,6 +276,19 @@ std::optional<KeyRange> RangeScan::nextRange()
     return KeyRange::span(range.begin, end);
 }
 
+/// In order: returns `first` with the single keys that follow it in the queue, or nothing if there are none.
+std::vector<KeyRange> RangeScan::takeSingleKeys(const KeyRange &first)
+{
+    const auto isSingle = [](const KeyRange &range) { return range.extent == KeyRange::Extent::Single; };
+    if (!isInOrder() || !m_store.features().history || !m_at.isValid() || !isSingle(first))
+        return {};
+    std::vector<KeyRange> singles{first};
+    const qint64 most = std::min(m_mostSingles, keyLimit());
+    for (; std::ssize(singles) < most && !m_ranges.empty() && isSingle(m_ranges.back()); m_ranges.pop_back())
+        singles.push_back(m_ranges.back());
+    return singles.size() > 1 ? singles : std::vector<KeyRange>();
+}
+
 /// etcd counts all that is left of a range for every page, so a long rest is not paged through.
 void RangeScan::queueRest(const Part &part)
 {
@@ -280,6 +337,11 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
     if (error && error->kind == ErrorKind::Unsupported && part->isStreamed && !m_store.features().streams) {
         requeueParts();
         return pump();
+    }
+    if (error && error->kind == ErrorKind::TooLarge && !part->singles.empty()) {
+        m_mostSingles = std::ssize(part->singles) / 2;
+        requeueParts();
+        return proceed([this] { pump(); });
     }
     if (error) {
         const bool hasArrived =

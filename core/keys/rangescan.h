@@ -60,14 +60,12 @@ public:
     [[nodiscard]] std::optional<QByteArray> firstMissing() const;
     /// After an error: the begin of the part that could not be read.
     [[nodiscard]] const QByteArray &failedAt() const { return m_failedAt; }
-    /// Only in order: the number of the range that received() is about, counted from 0.
-    [[nodiscard]] quint32 currentRange() const { return quint32(m_rangeCount - m_ranges.size() - 1); }
     /// Only in order: the number of keys in those ranges that were begun so far.
     [[nodiscard]] qint64 total() const { return m_total; }
 
 signals:
-    /// Keys that follow each other in the store; never none. The slot may take them with swap(), and may call
-    /// setPaused().
+    /// Keys that follow each other in the ranges; never none. The slot may take them with swap(), and may
+    /// call setPaused().
     void received(etcdscope::EntryBatch &batch);
     void finished(const std::optional<etcdscope::Error> &error);
 
@@ -80,6 +78,7 @@ private:
     [[nodiscard]] qint64 keyLimit() const;
     [[nodiscard]] qint64 maxPartSize() const;
     [[nodiscard]] std::optional<KeyRange> nextRange();
+    [[nodiscard]] std::vector<KeyRange> takeSingleKeys(const KeyRange &first);
     void queueRest(const Part &part);
     bool take(Part &part, qsizetype leastBytes);
     void requeueParts();
@@ -94,7 +93,7 @@ private:
     std::vector<std::unique_ptr<Part>> m_parts; // being read
     std::vector<QByteArray> m_ahead;            // the last keys of parts that came before earlier keys
     qint64 m_partSize = 0;                      // keys
-    size_t m_rangeCount = 0;
+    qint64 m_mostSingles = 2'000;               // in one part
     qint64 m_total = 0;
     qint64 m_keys = 0; // received so far
     qint64 m_bytes = 0;

@@ -20,6 +20,8 @@ private slots:
     void initTestCase();
     void init();
     void previewIsExactAndOfOneRevision();
+    void scatteredKeysAreReadTogether();
+    void singleKeysMayHaveMoreThanOneReadHolds();
     void aQuietDirectoryGoesInOneTransaction();
     void whatWasChangedOrCreatedSinceSurvives();
     void keysBetweenThoseOfAFilterSurvive();
@@ -78,6 +80,42 @@ void TestBulkDelete::previewIsExactAndOfOneRevision()
     QCOMPARE(plan->key(2'998), "/app/002998");
     QCOMPARE(plan->key(3'000), "/app/\xff");
     QVERIFY(wrote);
+}
+
+void TestBulkDelete::scatteredKeysAreReadTogether()
+{
+    QVERIFY(f.fill("/app/", 3'000) && f.fill("/app/001500/", 5) && f.fill("/next/", 2));
+    std::vector<BulkPart> parts{BulkPart::directory("/app/001500/", '/'), BulkPart::key("/app/missing", '/'),
+                                BulkPart::key("/next/000001", '/')};
+    for (int i = 0; i < 3'000; i += 2)
+        parts.push_back(BulkPart::key("/app/" + QByteArray::number(i).rightJustified(6, '0'), '/'));
+    auto preview = m_runner->preview(BulkScope(parts), BulkKind::Delete);
+    const QSignalSpy reads(preview.get(), &BulkPreview::progressed);
+    preview->start();
+    QTRY_COMPARE_WITH_TIMEOUT(preview->state(), BulkPreview::State::Ready, 30'000);
+    QVERIFY2(reads.size() < 10, qPrintable(QString::number(reads.size())));
+
+    const auto plan = preview->plan();
+    const std::map<QByteArray, Entry> stored = f.read(KeyRange::all());
+    QCOMPARE(plan->size(), 1'506U);
+    for (quint32 i = 0; i < plan->size(); ++i) {
+        const Entry &entry = stored.at(plan->key(i).toByteArray());
+        QVERIFY(plan->entry(i).value == entry.value && plan->entry(i).modRevision == entry.modRevision);
+        QVERIFY(plan->scope().parts()[plan->at(i).part].range.contains(entry.key));
+    }
+}
+
+void TestBulkDelete::singleKeysMayHaveMoreThanOneReadHolds()
+{
+    std::vector<BulkPart> parts{BulkPart::key("/a", '/')}; // its size says nothing about the others
+    QVERIFY(f.put({{"/a", "1"}}));
+    for (int i = 0; i < 70; ++i) {
+        parts.push_back(BulkPart::key("/large/" + QByteArray::number(i), '/'));
+        QVERIFY(f.put({{parts.back().range.begin, QByteArray(1024 * 1024, 'x')}}));
+    }
+    const auto preview = f.preview(*m_runner, parts, BulkKind::Delete);
+    QVERIFY(preview);
+    QCOMPARE(preview->plan()->size(), 71U);
 }
 
 void TestBulkDelete::aQuietDirectoryGoesInOneTransaction()

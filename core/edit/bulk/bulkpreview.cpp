@@ -53,6 +53,7 @@ void BulkPreview::start()
     m_error.reset();
     m_journalBytes = 0;
     m_leftOut = 0;
+    m_part = 0;
     m_plan = std::make_shared<BulkPlan>(m_scope);
     if (m_filter)
         m_plan->setFiltered();
@@ -79,10 +80,9 @@ qint64 BulkPreview::keysExpected() const
 
 void BulkPreview::receive(const EntryBatch &batch)
 {
-    const quint32 part = m_reader->currentRange();
     if (!m_filter)
-        return take(part, batch);
-    m_unfiltered.emplace_back(part, std::make_shared<EntryBatch>(batch));
+        return take(batch);
+    m_unfiltered.push_back(std::make_shared<EntryBatch>(batch));
     if (m_unfiltered.size() == 1)
         filterNext();
 }
@@ -93,18 +93,18 @@ void BulkPreview::filterNext()
     m_reader->setPaused(!m_unfiltered.empty());
     if (m_unfiltered.empty())
         return;
-    m_filtering = m_filter(m_unfiltered.front().second);
+    m_filtering = m_filter(m_unfiltered.front());
     m_filtering.then(this, [this](const Result<std::vector<bool>> &taken) {
         if (!taken)
             return ended(taken.error());
-        const auto [part, batch] = std::move(m_unfiltered.front());
+        const auto batch = std::move(m_unfiltered.front());
         m_unfiltered.pop_front();
         filterNext();
-        take(part, *batch, *taken);
+        take(*batch, *taken);
     });
 }
 
-void BulkPreview::take(quint32 part, const EntryBatch &batch, const std::vector<bool> &taken)
+void BulkPreview::take(const EntryBatch &batch, const std::vector<bool> &taken)
 {
     for (qsizetype i = 0; i < batch.size(); ++i) {
         if (m_filter && !taken[size_t(i)]) {
@@ -119,7 +119,10 @@ void BulkPreview::take(quint32 part, const EntryBatch &batch, const std::vector<
                     m_reader->setKeysOnly(true);
             }
         }
-        m_plan->append(batch.key(i), batch.value(i), batch.at(i), part, m_plan->hasValues());
+        while (m_part + 1 < m_scope.parts().size() &&
+               QByteArrayView(m_scope.parts()[m_part + 1].range.begin) <= batch.key(i))
+            ++m_part;
+        m_plan->append(batch.key(i), batch.value(i), batch.at(i), m_part, m_plan->hasValues());
     }
     emit progressed();
 }

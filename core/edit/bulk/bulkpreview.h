@@ -69,7 +69,7 @@ signals:
 private:
     void receive(const EntryBatch &batch);
     void filterNext();
-    void take(quint32 part, const EntryBatch &batch, const std::vector<bool> &taken = {});
+    void take(const EntryBatch &batch, const std::vector<bool> &taken = {});
     void ended(const std::optional<Error> &error);
 
     KeyStore &m_store;
@@ -83,7 +83,8 @@ private:
     qsizetype m_journalBytes = 0;
     int m_restarts = 0;
     Filter m_filter;
-    std::deque<std::pair<quint32, std::shared_ptr<const EntryBatch>>> m_unfiltered; // with their parts
+    std::deque<std::shared_ptr<const EntryBatch>> m_unfiltered;
+    quint32 m_part = 0; // of the scope, in which the last key was
     Call<std::vector<bool>> m_filtering;
     qint64 m_leftOut = 0;
 };

@@ -127,7 +127,7 @@ private slots:
         QCOMPARE(one.received, numberedKeys(10));
     }
 
-    void inOrderEachKeyComesWithTheNumberOfItsRange()
+    void inOrderTheRangesAreReadOneByOne()
     {
         ScriptedKeyStore store;
         store.can.streams = true;
@@ -136,7 +136,7 @@ private slots:
         bool hasSucceeded = false;
         connect(&scan, &RangeScan::received, this, [&](const EntryBatch &batch) {
             for (qsizetype i = 0; i < batch.size(); ++i)
-                received += QByteArray::number(scan.currentRange()) + batch.key(i).toByteArray();
+                received += batch.key(i).toByteArray();
         });
         connect(&scan, &RangeScan::finished, this,
                 [&](const std::optional<Error> &error) { hasSucceeded = !error; });
@@ -156,7 +156,7 @@ private slots:
         QVERIFY(!hasSucceeded);
         scan.setPaused(false);
         QTRY_VERIFY(hasSucceeded);
-        QCOMPARE(received, QByteArrayList({"0/a1", "0/a2", "2/b"}));
+        QCOMPARE(received, QByteArrayList({"/a1", "/a2", "/b"}));
         QCOMPARE(scan.total(), 3);
     }
 
