@@ -162,12 +162,12 @@ void TestKeyBrowsing::commandsCopiedAreByteExact()
     QTRY_VERIFY(f->keys->index().find("/it's").has_value());
     f->select("/it's");
     f->action("keys.copyGet")->trigger();
-    QVERIFY(QApplication::clipboard()->text().endsWith(QLatin1String("get '/it'\\''s'")));
+    QTRY_VERIFY(QApplication::clipboard()->text().endsWith(QLatin1String("get '/it'\\''s'")));
     f->action("keys.copyPut")->trigger();
     QTRY_VERIFY(QApplication::clipboard()->text().endsWith(QLatin1String("put '/it'\\''s'")));
     QVERIFY(QApplication::clipboard()->text().startsWith(QLatin1String("printf 'a\\012b' | ")));
     f->action("keys.copyDelete")->trigger();
-    QVERIFY(QApplication::clipboard()->text().endsWith(QLatin1String("del '/it'\\''s'")));
+    QTRY_VERIFY(QApplication::clipboard()->text().endsWith(QLatin1String("del '/it'\\''s'")));
     f->action("keys.copyValue")->trigger();
     QTRY_COMPARE(QApplication::clipboard()->text(), QStringLiteral("a\nb"));
 

@@ -125,8 +125,12 @@ void KeyCopier::copyCommands(const QByteArrayList &keys,
     std::vector<Entry> entries;
     for (const QByteArray &key : keys)
         entries.push_back({.key = key});
-    const auto commandOf = [&](const Entry &entry) { return command(entry.key, access); };
-    put(commandsOf(entries, commandOf, access), {});
+    copyEntries(std::move(entries), {}, [command, access](const std::vector<Entry> &all, const QString &) {
+        Copied copied = commandsOf(
+            all, [&](const Entry &entry) { return command(entry.key, access); }, access);
+        copied.hasValues = false;
+        return copied;
+    });
 }
 
 KeyCopier::Copied KeyCopier::commandsOf(const std::vector<Entry> &entries, const Command &command,
