@@ -17,6 +17,16 @@ qsizetype firstDifference(const QString &one, const QString &other)
     return std::ranges::mismatch(one, other).in1 - one.begin();
 }
 
+QList<qsizetype> endsAndDifferences(const QString &name, const QStringList &others)
+{
+    QList<qsizetype> positions{0, name.size() - 1};
+    for (const QString &other : others) {
+        if (const qsizetype at = firstDifference(name, other); !positions.contains(at))
+            positions += at;
+    }
+    return positions;
+}
+
 } // namespace
 
 QString keepAround(const QString &name, QList<qsizetype> positions, qsizetype context)
@@ -50,6 +60,11 @@ QString withoutFarMiddle(const QString &text)
     return text.size() <= 2 * kept + 2 ? text : keepAround(text, {0, text.size() - 1}, kept - 1);
 }
 
+QString cutApart(const QString &text, const QStringList &others)
+{
+    return text.size() <= 2'000 ? text : keepAround(text, endsAndDifferences(text, others), 200);
+}
+
 QString elideApart(const QString &name, const QStringList &others, const QFontMetrics &metrics, int width,
                    Qt::TextElideMode mode)
 {
@@ -63,11 +78,7 @@ QString elideApart(const QString &name, const QStringList &others, const QFontMe
     if (cut == name || std::ranges::none_of(others, readsSame))
         return cut;
     // A shorter start may drop what sets the name apart from yet another one, so all of them count.
-    QList<qsizetype> positions{0, name.size() - 1};
-    for (const QString &other : others) {
-        if (const qsizetype at = firstDifference(name, other); !positions.contains(at))
-            positions += at;
-    }
+    const QList<qsizetype> positions = endsAndDifferences(name, others);
     qsizetype context = 1;
     for (qsizetype step = 32; step > 0; step /= 2) {
         if (metrics.horizontalAdvance(keepAround(name, positions, context + step)) < width)

@@ -16,6 +16,10 @@ namespace etcdscope {
 /// of a text before it measures or elides it.
 [[nodiscard]] QString withoutFarMiddle(const QString &text);
 
+/// Cuts a text that is too long to lay out. It keeps the ends, and each place where it begins to differ from
+/// one of `others`, so that two texts never read the same.
+[[nodiscard]] QString cutApart(const QString &text, const QStringList &others);
+
 /// Cuts `name` to `width` pixels. If the usual cut would read like one of `others`, the result keeps the
 /// places in which the names differ: "/servi…/web-1/…onfig". Letters that only look like those of another
 /// name are marked, see withLookalikesMarked().

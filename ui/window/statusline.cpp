@@ -7,6 +7,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/layouts.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/alertbutton.h"
 #include "ui/window/joblabel.h"
@@ -210,7 +211,7 @@ void StatusLine::announceTrouble(const SessionSummary &summary)
 void StatusLine::showNote(const QString &text)
 {
     announce(*this, text);
-    m_note->setText(text);
+    m_note->setText(withoutFarMiddle(text));
     m_offer->hide();
     makeRoom();
     m_noteTimer.start(noteTime);
@@ -227,7 +228,7 @@ void StatusLine::showOffer(const QString &text, QAction *action)
         m_noteTimer.intervalAsDuration() == noteTime &&
         noteTime - m_noteTimer.remainingTimeAsDuration() < std::chrono::milliseconds(300);
     if (!hasJustCome || m_note->text().isEmpty()) {
-        m_note->setText(text);
+        m_note->setText(withoutFarMiddle(text));
         announce(*this, text);
     }
     m_offer->setText(action->text());

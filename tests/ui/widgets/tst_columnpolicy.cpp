@@ -195,6 +195,8 @@ private slots:
         QCOMPARE(elideApart(names[0], {}, metrics, 300), metrics.elidedText(names[0], Qt::ElideMiddle, 300));
         QVERIFY(elideApart(names[0], names, metrics, 300).contains(u"one"));
         QVERIFY(elideApart(names[1], names, metrics, 300).contains(u"two"));
+        QVERIFY(cutApart(names[0], names).contains(u"one") && cutApart(names[1], names).contains(u"two"));
+        QVERIFY(cutApart(names[0], names).size() < 1'000);
     }
 
     void twoNamesNeverReadTheSame()
