@@ -117,8 +117,11 @@ Cost costOf(const std::function<void()> &act)
     cost.cpu += cpuMilliseconds();
     cost.memory += mebibytesOf(process, "VmHWM:");
     cost.idle = live(60);
-    if (cost.idle > idleBound) // a single repaint is much in so short a time
+    // A single repaint is much in so short a time. Work that begins late but ends belongs to the command.
+    for (int second = 0; second < 3 && cost.idle > idleBound; ++second) {
+        cost.cpu += second > 0 ? 10 * cost.idle : 0;
         cost.idle = live(1'000);
+    }
     return cost;
 }
 
