@@ -255,11 +255,15 @@ private slots:
     {
         ctl("put /k value");
         open();
-        QVERIFY(goTo("/k") && w->trigger("keys.copyHex") && w->trigger("keys.copyKeyAs"));
-        QVERIFY(awaited(keys().store().get("/k"))); // answered after the read of the first copy
-        QThreadPool::globalInstance()->waitForDone();
-        QCoreApplication::sendPostedEvents();
-        QCOMPARE(QGuiApplication::clipboard()->text(), u"/k"_s);
+        QVERIFY(goTo("/k"));
+        for (const char *later : {"keys.copyKeyAs", "keys.copyKey", "keys.copyLink"}) {
+            QVERIFY(w->trigger("keys.copyHex") && w->trigger(later));
+            const QString copied = QGuiApplication::clipboard()->text();
+            QVERIFY(awaited(keys().store().get("/k"))); // answered after the read of the first copy
+            QThreadPool::globalInstance()->waitForDone();
+            QCoreApplication::sendPostedEvents();
+            QCOMPARE(QGuiApplication::clipboard()->text(), copied);
+        }
     }
 
     void keysOfTwoClustersStandSideBySide()

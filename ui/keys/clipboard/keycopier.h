@@ -41,6 +41,9 @@ public:
     static void setNames(QMimeData &data, const QByteArrayList &keys);
     [[nodiscard]] static QString namesNote(const QByteArrayList &keys);
 
+    /// Call it before copying in another way, or a copy that is under way would replace the later one.
+    void cancel();
+
     void copyKeys(const QByteArrayList &keys);
     void copyGet(const QByteArrayList &keys);
     void copyRemove(const QByteArrayList &keys);
@@ -93,8 +96,6 @@ private:
                       std::optional<QString> (*command)(QByteArrayView, const EtcdctlAccess &));
     void copyPuts(const QByteArrayList &keys, const std::function<QString(const Entry &, Api)> &source);
     void put(const Copied &copied, const ValueExit &exit);
-    /// A copy that is under way must not replace a later one.
-    void cancel();
 
     KeyStore &m_store;
     const Session &m_session;

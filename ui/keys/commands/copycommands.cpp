@@ -76,6 +76,7 @@ void copyRows(const KeyContext &context, bool isCut)
     std::unique_ptr<KeyMimeData> data = KeyMimeData::fromSelection(context.navigator);
     if (!data)
         return;
+    context.copier.cancel();
     data->isCut = isCut;
     context.showStatus(
         isCut ? KeyCommands::tr("%Ln row(s) cut. Paste to move.", nullptr, int(data->names.size()))
@@ -117,6 +118,7 @@ void copyLink(const KeyContext &context)
     const QString text = link.toString();
     if (!EtcdLink::parse(text))
         return context.showStatus(KeyCommands::tr("Nothing was copied: the key is too long for a link"));
+    context.copier.cancel();
     QGuiApplication::clipboard()->setText(text);
     context.showStatus(KeyCommands::tr("Copied the link"));
 }
