@@ -18,27 +18,26 @@ namespace etcdscope {
 
 namespace {
 
-/// `pattern` and `text` must be in lower case. `*` matches any text.
-bool matchesWildcards(std::string_view pattern, std::string_view text)
+/// Both must be in lower case. `*` matches any text.
+bool matchesWildcards(const QByteArray &wholePattern, const QByteArray &wholeText)
 {
-    size_t inPattern = 0;
-    size_t afterStar = 0;
-    size_t retry = 0;
-    for (size_t at = 0; at < text.size();) {
-        if (inPattern < pattern.size() && pattern[inPattern] == '*') {
-            afterStar = ++inPattern;
-            retry = at;
-        } else if (inPattern < pattern.size() && pattern[inPattern] == text[at]) {
-            ++inPattern;
-            ++at;
-        } else if (afterStar > 0) {
-            inPattern = afterStar;
-            at = ++retry;
-        } else {
+    std::string_view pattern(wholePattern.data(), size_t(wholePattern.size()));
+    std::string_view text(wholeText.data(), size_t(wholeText.size()));
+    size_t star = pattern.find('*');
+    if (star == std::string_view::npos)
+        return pattern == text;
+    if (!text.starts_with(pattern.substr(0, star)))
+        return false;
+    text.remove_prefix(star);
+    pattern.remove_prefix(star + 1);
+    // The first place of a piece between two stars leaves the most text for the later pieces.
+    for (; (star = pattern.find('*')) != std::string_view::npos; pattern.remove_prefix(star + 1)) {
+        const size_t found = text.find(pattern.substr(0, star));
+        if (found == std::string_view::npos)
             return false;
-        }
+        text.remove_prefix(found + star);
     }
-    return pattern.find_first_not_of('*', inPattern) == std::string_view::npos;
+    return text.ends_with(pattern);
 }
 
 bool matchesAnyPattern(const QByteArrayList &patterns, QByteArrayView text)
@@ -46,10 +45,8 @@ bool matchesAnyPattern(const QByteArrayList &patterns, QByteArrayView text)
     if (patterns.isEmpty())
         return false;
     const QByteArray lower = text.toByteArray().toLower();
-    return std::ranges::any_of(patterns, [&lower](const QByteArray &pattern) {
-        return matchesWildcards({pattern.data(), size_t(pattern.size())},
-                                {lower.data(), size_t(lower.size())});
-    });
+    return std::ranges::any_of(patterns,
+                               [&lower](const QByteArray &one) { return matchesWildcards(one, lower); });
 }
 
 QByteArrayList lowerPatterns(const QStringList &patterns, const char *before = "", const char *after = "")
@@ -86,8 +83,7 @@ public:
         const AppSecrets &apps = rules.m_patterns.apps;
         const QByteArray lower = apps.isEmpty() ? QByteArray() : key.toLower();
         for (const auto [pattern, fields] : apps.asKeyValueRange()) {
-            if (matchesWildcards({pattern.data(), size_t(pattern.size())},
-                                 {lower.data(), size_t(lower.size())}))
+            if (matchesWildcards(pattern, lower))
                 m_appFields += fields;
         }
     }

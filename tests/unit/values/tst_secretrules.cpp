@@ -8,6 +8,7 @@
 #include "core/values/valuesecrets.h"
 #include "core/values/visibletext.h"
 #include "tests/support/kubernetessecrets.h"
+#include "tests/support/seeds.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 
@@ -19,6 +20,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRandomGenerator>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -291,6 +293,24 @@ private slots:
         QCOMPARE(rules.maskedField("/k", {}, "db:\n  pin: 1\npin: 2\nnext_token: 3\nurl: a://b:c@d\n"),
                  "db:\n  pin: ••••••••\npin: 2\nnext_token: 3\nurl: a://b:c@d\n");
         QCOMPARE(rules.maskedField("/k", "app.db.pin[0]", "1"), "••••••••");
+    }
+
+    void patternsMatchAsRegularExpressionsDo()
+    {
+        QRandomGenerator random(testSeed(1));
+        const auto word = [&random](QStringView letters) {
+            QString text;
+            for (int left = random.bounded(7); left > 0; --left)
+                text += letters[random.bounded(letters.size())];
+            return text;
+        };
+        for (int round = 0; round < 5'000; ++round) {
+            const QString pattern = word(u"aB**");
+            const QString key = word(u"Ab");
+            const QRegularExpression judge(u"(?i)^%1$"_s.arg(QString(pattern).replace(u'*', u".*"_s)));
+            QVERIFY2(SecretRules({.exemptKeys = {pattern}}).isExempt(key.toUtf8()) == key.contains(judge),
+                     qPrintable(pattern + u' ' + key));
+        }
     }
 
     /// A scan that looked back or ahead from each piece would not end within the test's time limit.
