@@ -48,7 +48,7 @@ SessionRestore::SessionRestore(MainWindow &window, const QString &path)
     connect(&m_pause, &QTimer::timeout, this, &SessionRestore::save);
     m_look.setInterval(lookInterval);
     connect(&m_look, &QTimer::timeout, this, [this] {
-        if (m_window.restoresSessions() && current().toJson() != m_saved)
+        if (m_window.restoresSessions() && current() != m_saved)
             save();
     });
 }
@@ -285,11 +285,10 @@ RememberedTabs SessionRestore::current() const
 void SessionRestore::save()
 {
     m_pause.stop();
-    const RememberedTabs now = m_window.restoresSessions() ? current() : RememberedTabs();
-    m_saved = now.toJson();
-    m_writer.start([path = m_path, json = m_saved, crashed = std::exchange(m_crashed, {}),
+    m_saved = m_window.restoresSessions() ? current() : RememberedTabs();
+    m_writer.start([path = m_path, tabs = *m_saved, crashed = std::exchange(m_crashed, {}),
                     self = QPointer<SessionRestore>(this)] {
-        const QString complaint = writeFile(path, json);
+        const QString complaint = writeFile(path, tabs.toJson());
         for (const QString &file : complaint.isEmpty() ? crashed : QStringList())
             removeFile(file);
         QMetaObject::invokeMethod(

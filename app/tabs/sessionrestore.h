@@ -107,8 +107,8 @@ private:
     QSet<const QObject *> m_leftOut;
     bool m_failing = false; // failed() still has to be emitted
     QTimer m_pause;
-    QTimer m_look;        // for what changes inside the tabs: the program may end without closing()
-    QByteArray m_saved;   // as JSON
+    QTimer m_look; // for what changes inside the tabs: the program may end without closing()
+    std::optional<RememberedTabs> m_saved;
     QThreadPool m_writer; // one thread, so that the last version is written last
 };
 
