@@ -98,9 +98,10 @@ QString ResultBar::refusalOf(ResultAction action) const
     if (!m_scope.refusal.isEmpty())
         return m_scope.refusal;
     if (action == ResultAction::Watch && m_scope.isSelection) {
-        constexpr qsizetype shortestCondition = 12; // bytes that each key needs at least: "@key = a or "
-        if (m_scope.selected.size() * shortestCondition > Query::mostBytes ||
-            Query(watchedQuery(m_scope)).mistake())
+        qsizetype leastBytes = 0; // of the query, which would be slow to write for long names
+        for (const QByteArray &key : m_scope.selected)
+            leastBytes += key.size() + 7; // "@key = "
+        if (leastBytes > Query::mostBytes || Query(watchedQuery(m_scope)).mistake())
             return tr("Too many keys are selected for one watch.");
     }
     // Watch and Restore work without results, because they also cover keys that do not match now.

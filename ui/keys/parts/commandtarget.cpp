@@ -10,8 +10,6 @@
 #include "ui/widgets/listandpage.h"
 #include "ui/workspace/tablocation.h"
 
-#include <algorithm>
-
 namespace etcdscope {
 
 CommandTarget::CommandTarget(const KeyNavigator &navigator)
@@ -64,15 +62,17 @@ QString CommandTarget::refusal() const
 }
 
 /// Tables and other pages also list keys that were deleted, or are only staged.
-KeyTarget CommandTarget::withState(KeyTarget row) const
+void CommandTarget::addStates(QList<KeyTarget> &rows) const
 {
     KeySpace &space = m_navigator.keys();
-    row.isExplicit = row.isDirectory() && space.store().features().explicitDirectories;
-    const bool wouldBeListed = space.feed().isComplete() && !space.store().features().hiddenKeys &&
-                               space.feed().ranges().covers(KeyRange::single(row.bytes));
-    if (row.isKey() && wouldBeListed && !indexedItem(space.index(), row.bytes))
-        (space.stage().find(row.bytes) ? row.isStaged : row.isGoing) = true;
-    return row;
+    const StoreFeatures features = space.store().features();
+    for (KeyTarget &row : rows) {
+        row.isExplicit = row.isDirectory() && features.explicitDirectories;
+        const bool wouldBeListed = space.feed().isComplete() && !features.hiddenKeys &&
+                                   space.feed().ranges().covers(KeyRange::single(row.bytes));
+        if (row.isKey() && wouldBeListed && !indexedItem(space.index(), row.bytes))
+            (space.stage().find(row.bytes) ? row.isStaged : row.isGoing) = true;
+    }
 }
 
 QList<KeyTarget> CommandTarget::rows(int limit) const
@@ -81,6 +81,8 @@ QList<KeyTarget> CommandTarget::rows(int limit) const
         return m_navigator.browser().selectedRows(limit);
     if (m_source == Source::List || m_source == Source::Panel)
         return m_row.bytes.isEmpty() ? QList<KeyTarget>() : QList{m_row};
+    if (!m_allRows.isEmpty())
+        return m_allRows.mid(0, limit);
     QList<KeyTarget> found;
     const PageSelection &selected = m_navigator.tab().selection();
     if (m_source == Source::Table) {
@@ -89,7 +91,9 @@ QList<KeyTarget> CommandTarget::rows(int limit) const
         for (const QByteArray &key : selected.keys.mid(0, limit))
             found += m_navigator.rowOfName(key);
     }
-    std::ranges::transform(found, found.begin(), [this](const KeyTarget &row) { return withState(row); });
+    addStates(found);
+    if (found.size() < limit || limit >= maxRows)
+        m_allRows = found;
     return found;
 }
 

@@ -46,12 +46,13 @@ public:
 
 private:
     [[nodiscard]] Source findSource() const;
-    [[nodiscard]] KeyTarget withState(KeyTarget row) const;
+    void addStates(QList<KeyTarget> &rows) const;
 
     const KeyNavigator &m_navigator;
     Source m_source;
     qint64 m_count = 0;
     KeyTarget m_row;
+    mutable QList<KeyTarget> m_allRows; ///< of a table or another page, once they have been listed
 };
 
 } // namespace etcdscope
