@@ -204,11 +204,13 @@ void ProgramDialogs::lookAtKept(SettingsDialog *dialog, bool deletes)
 
 void ProgramDialogs::openManual()
 {
+    const SessionView *const view = m_window.currentSession();
+    const QString chapter = QString::fromLatin1(view ? view->currentWorkspace() : "") + QLatin1String(".md");
     if (!m_manual) // the locale follows the language of the texts
         m_manual = new ManualDialog(QStringLiteral(":/docs/manual/%1").arg(languageFor({QLocale().name()})),
-                                    &m_window);
-    if (const SessionView *const view = m_window.currentSession())
-        m_manual->turnTo(QString::fromLatin1(view->currentWorkspace()) + QLatin1String(".md"));
+                                    chapter, &m_window);
+    else if (view)
+        m_manual->turnTo(chapter);
     m_manual->show();
     m_manual->raise();
     m_manual->activateWindow();

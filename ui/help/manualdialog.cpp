@@ -34,7 +34,7 @@ QString readManualFile(const QString &path)
 
 } // namespace
 
-ManualDialog::ManualDialog(const QString &folder, QWidget *parent)
+ManualDialog::ManualDialog(const QString &folder, const QString &fileName, QWidget *parent)
     : QDialog(parent)
     , m_folder(folder)
     , m_search(new FilterField(this))
@@ -77,7 +77,8 @@ ManualDialog::ManualDialog(const QString &folder, QWidget *parent)
     connect(m_chapters, &QListWidget::currentRowChanged, this, &ManualDialog::showChapter);
     // Queued, because the page must not replace its text while it handles the click.
     connect(m_page, &QTextBrowser::anchorClicked, this, &ManualDialog::followLink, Qt::QueuedConnection);
-    m_chapters->setCurrentRow(0);
+    turnTo(fileName);
+    m_chapters->setCurrentRow(std::max(0, m_chapters->currentRow()));
 }
 
 void ManualDialog::readChapters()

@@ -22,7 +22,8 @@ class ManualDialog final : public QDialog
 public:
     /// `folder` has the manual in one language: one Markdown file per chapter, and index.md, whose links give
     /// their order. They may lead out of the folder. A page is followed by those in a folder of its name.
-    ManualDialog(const QString &folder, QWidget *parent);
+    /// It opens at the chapter `fileName`, or else at the first.
+    ManualDialog(const QString &folder, const QString &fileName, QWidget *parent);
 
     /// Turns to the chapter in this file, such as "keys.md", if there is one. The names are the same in all
     /// languages.

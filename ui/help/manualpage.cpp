@@ -72,9 +72,11 @@ void ManualPage::showChapter(const QString &markdown, const QString &path)
     m_folder = QFileInfo(path).path();
     setExtraSelections({});
     m_originals.clear();
+    document()->setLayoutEnabled(false); // or each piece of text is laid out as it is added
     setMarkdown(withSmallerHeadings(markdown));
     arrangeText();
     fitPictures();
+    document()->setLayoutEnabled(true);
     moveCursor(QTextCursor::Start);
     verticalScrollBar()->setValue(0);
 }
@@ -150,7 +152,9 @@ QVariant ManualPage::loadResource(int type, const QUrl &name)
     if (type != QTextDocument::ImageResource)
         return {};
     QImage &original = m_originals[name];
-    if (original.isNull() && !original.load(pathOf(name)))
+    if (original.isNull()) // smooth scaling would convert a picture with a palette each time
+        original = QImage(pathOf(name)).convertToFormat(QImage::Format_RGB32);
+    if (original.isNull())
         return {};
     const int width = std::clamp(viewport()->width() - 2 * pageMargin - 6, 1, original.width());
     QImage picture = original.scaledToWidth(qRound(width * devicePixelRatio()), Qt::SmoothTransformation);
