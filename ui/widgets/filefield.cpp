@@ -9,6 +9,7 @@
 #include <QBoxLayout>
 #include <QDir>
 #include <QDropEvent>
+#include <QFileIconProvider>
 #include <QFileInfo>
 #include <QLineEdit>
 #include <QMimeData>
@@ -25,12 +26,28 @@ QString fileIn(const QMimeData &data)
     return urls.size() == 1 ? urls.first().toLocalFile() : QString();
 }
 
+/// For Qt's own file dialog, which would otherwise read each file on the UI thread to find its type.
+struct FileTypesByName final : QFileIconProvider
+{
+    using QFileIconProvider::icon;
+    [[nodiscard]] QIcon icon(const QFileInfo &file) const override
+    {
+        return QFileIconProvider::icon(file.isDir() ? Folder : File);
+    }
+    [[nodiscard]] QString type(const QFileInfo &file) const override
+    {
+        return file.isDir() ? QFileIconProvider::type(file) : file.suffix().toUpper();
+    }
+};
+
 } // namespace
 
 QFileDialog *newFileDialog(QWidget *parent, const QString &title, QFileDialog::FileMode mode,
                            const QString &folder)
 {
+    static auto *const types = new FileTypesByName; // never deleted: its icons need the application
     auto *const dialog = new QFileDialog(parent, title, folder);
+    dialog->setIconProvider(types);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(mode);
     if (mode == QFileDialog::AnyFile)
