@@ -11583,10 +11583,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Kein Cluster wurde gefragt, sein Zustand ist daher unbekannt</translation>
     </message>
     <message>
-        <source>All is well</source>
-        <translation>Alles in Ordnung</translation>
-    </message>
-    <message>
         <source>Not all members can be checked</source>
         <translation>Nicht alle Member sind prüfbar</translation>
     </message>
@@ -11713,6 +11709,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Metrics are missing.</source>
         <translation>Metriken fehlen.</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>Gesund</translation>
     </message>
 </context>
 <context>

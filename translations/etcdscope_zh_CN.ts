@@ -11500,10 +11500,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>未询问任何集群，因此其健康状况未知</translation>
     </message>
     <message>
-        <source>All is well</source>
-        <translation>一切正常</translation>
-    </message>
-    <message>
         <source>Not all members can be checked</source>
         <translation>无法检查所有成员</translation>
     </message>
@@ -11630,6 +11626,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Metrics are missing.</source>
         <translation>缺少指标。</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>健康</translation>
     </message>
 </context>
 <context>

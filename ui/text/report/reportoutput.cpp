@@ -93,8 +93,7 @@ public:
         if (const Health health = reportHealth(facts);
             health.verdict == Health::Verdict::Healthy && !health.gaps.empty())
             return HealthText::verdict(health);
-        return missingDataSentences(facts).isEmpty() ? tr("All is well")
-                                                     : tr("Not all members can be checked");
+        return missingDataSentences(facts).isEmpty() ? tr("Healthy") : tr("Not all members can be checked");
     }
 
     static QString severity(Severity level)
