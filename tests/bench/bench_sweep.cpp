@@ -15,6 +15,7 @@
 
 #include <QEventLoop>
 #include <QFile>
+#include <QPointer>
 #include <QRegularExpression>
 #include <QTimer>
 
@@ -55,6 +56,7 @@ QList<Shape> shapes()
             {"deep", 100, {tree, results}},
             {"names", 10'000, {tree, table, results}},
             {"values", 100'000, {tree, table}},
+            {"objects", 2'000, {tree}},
             {"leases", 1'000, {{"leases", "leasesList"}}},
             {"locks", 100, {{"locks", "locksList"}}},
             {"users", 100, {{"access", "accessList"}}},
@@ -168,6 +170,7 @@ public:
             if (*place.list)
                 sweepPlace(place, true);
         }
+        sweepWindow(m_shape.places.front());
         restoreKeys();
         sweepSubcommands();
         closeWindow();
@@ -188,13 +191,17 @@ private:
         const QByteArray &shape = m_shape.name;
         const bool hasFewKeys = shape == "deep" || shape == "names" || shape == "values";
         const int count = hasFewKeys ? 20 : shape == "folders" ? 20 * m_size : m_size;
-        QByteArray folder = "/s/";
+        QByteArray folder = shape == "objects" ? "/registry/example.com/widgets/shop/" : "/s/";
         for (int level = 0; shape == "deep" && level < m_size; ++level)
             folder += word(6) + '/';
         for (int i = 0; i < count; ++i) {
             if (shape == "folders" && i % 20 == 0)
                 folder = "/s/" + word(8) + '/';
             PutStep put{.key = folder + word(shape == "names" ? m_size : 12), .value = "{", .isNew = true};
+            if (shape == "objects") {
+                put.value += R"("apiVersion":"example.com/v1","kind":"Widget","metadata":{"name":")" +
+                             put.key.sliced(folder.size()) + R"(","namespace":"shop"},)";
+            }
             while (put.value.size() < (shape == "values" ? m_size : 60))
                 put.value += '"' + word(10) + "\":\"" + word(20) + "\",\n";
             put.value += "\"end\":1}";
@@ -286,23 +293,37 @@ private:
         settle();
     }
 
+    /// Returns false if the row is not wanted.
+    bool measure(const QString &row, const std::function<void()> &act)
+    {
+        if (!row.contains(m_wanted))
+            return false;
+        const Cost cost = m_costs[row] = costOf(act);
+        qInfo("%s %d %s: stall %.0f ms, CPU %.0f ms, idle %.0f %%", m_shape.name.constData(), m_size,
+              qPrintable(row), cost.stall, cost.cpu, cost.idle);
+        return true;
+    }
+
+    /// Returns false if the command was not run. A switch is set back afterwards.
+    bool measureCommand(const QString &prefix, const QPointer<QAction> &command)
+    {
+        const bool wasChecked = command->isChecked();
+        if (!command->isEnabled() || !measure(prefix + QString::fromLatin1(ActionRegistry::idOf(command)),
+                                              [command] { command->trigger(); }))
+            return false;
+        if (command && command->isChecked() != wasChecked)
+            command->trigger();
+        return true;
+    }
+
     void sweepPlace(const Place &place, bool all)
     {
         const QString prefix =
             u"%1 %2 "_s.arg(QLatin1String(*place.list ? place.list : place.page), all ? u"all"_s : u"one"_s);
-        const auto measure = [&](const QByteArray &name, const std::function<void()> &act) {
-            const QString row = prefix + QString::fromLatin1(name);
-            if (!row.contains(m_wanted))
-                return false;
-            const Cost cost = m_costs[row] = costOf(act);
-            qInfo("%s %d %s: stall %.0f ms, CPU %.0f ms, idle %.0f %%", m_shape.name.constData(), m_size,
-                  qPrintable(row), cost.stall, cost.cpu, cost.idle);
-            return true;
-        };
         getInto(place, false);
-        measure("select", [&] { select(place, all); });
+        measure(prefix + u"select"_s, [&] { select(place, all); });
         if (*place.list && !all)
-            measure("move", [this] { press(Qt::Key_Up); });
+            measure(prefix + u"move"_s, [this] { press(Qt::Key_Up); });
         getInto(place, all);
         for (qsizetype i = 0; i < pageCommands().size(); ++i) { // getInto() may open a new window
             QAction *const command = pageCommands().at(i);
@@ -311,13 +332,30 @@ private:
             const bool takesKeys = onKeys && onKeys->takes != KeyCommand::Takes::Nothing;
             const bool isOwn =
                 tab().workspace(place.page)->isAncestorOf(qobject_cast<QWidget *>(command->parent()));
-            const bool wasChecked = command->isChecked();
-            if (!command->isEnabled() || (!isOwn && !takesKeys) ||
-                !measure(ActionRegistry::idOf(command), [command] { command->trigger(); }))
+            if ((isOwn || takesKeys) && measureCommand(prefix, command))
+                getInto(place, all);
+        }
+    }
+
+    /// The commands of the window and the tab, which act on no rows.
+    void sweepWindow(const Place &place)
+    {
+        getInto(place, true);
+        QByteArrayList ids;
+        const QList<QAction *> ofPages = pageCommands();
+        for (QAction *const command : window().actions().actions()) {
+            if (!ofPages.contains(command) && ActionRegistry::idOf(command) != "file.quit")
+                ids += ActionRegistry::idOf(command);
+        }
+        for (const QByteArray &id : std::as_const(ids)) {
+            window().actions().prepareListing();
+            const QPointer session = window().currentSession();
+            if (!action(id.constData()) || !measureCommand(u"window all "_s, action(id.constData())))
                 continue;
-            if (command->isChecked() != wasChecked)
-                command->trigger();
-            getInto(place, all);
+            closeWhatHasOpened();
+            if ((!session || session != window().currentSession()) && !openWindow())
+                qFatal("The window did not open again");
+            getInto(place, true);
         }
     }
 
@@ -335,7 +373,7 @@ private:
             {u"find"_s, cluster + QStringList{u"s/"_s}},
             {u"get"_s, cluster + QStringList{QString::fromLatin1(m_puts.front().key)}},
             {u"diff"_s, cluster + QStringList{u"--against"_s, snapshot}},
-            {u"manifests"_s, cluster + QStringList{u"--all"_s}},
+            {u"manifests"_s, cluster + QStringList{u"--namespace"_s, u"shop"_s}},
             {u"wal"_s, {server.dataDirectory()}}};
         const QRegularExpression subcommand(uR"(^  ([a-z]+) )"_s, QRegularExpression::MultilineOption);
         for (const auto &match :
