@@ -34,6 +34,7 @@ private slots:
     void init();
     void cleanup() { m_window.reset(); }
     void aLockIsAcquiredAndReleased();
+    void aLeaderProclaimsAValue();
     void theApiWithTheLocksIsPreselected();
     void aReadOnlySessionTakesNoLock();
     void closingAsksForLocksAndGivesThemBack();
@@ -139,6 +140,28 @@ void TestLocksWindow::aLockIsAcquiredAndReleased()
     QCOMPARE(contendersOf("nightly"), 1);
     action("locks.release")->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("lockFacts")->text(), QStringLiteral("Not held."), 30'000);
+}
+
+void TestLocksWindow::aLeaderProclaimsAValue()
+{
+    open(Profile::ApiChoice::V3);
+    QTRY_VERIFY_WITH_TIMEOUT(m_view->workspace("locks"), 30'000);
+    action("view.locks")->trigger();
+    action("locks.campaign")->trigger();
+    part<QLineEdit>("acquireName")->setText(QStringLiteral("primary"));
+    part<QLineEdit>("acquireCandidate")->setText(QStringLiteral("first"));
+    part<QPushButton>("acquireConfirm")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(action("locks.proclaim")->isEnabled(), 30'000);
+    action("locks.proclaim")->trigger();
+    QCOMPARE(part<QLineEdit>("proclaimField")->text(), QStringLiteral("first"));
+    part<QLineEdit>("proclaimField")->setText(QStringLiteral("second"));
+    part<QPushButton>("proclaimConfirm")->click();
+    const auto stored = [this] {
+        return m_server.etcdctl({"get", "--prefix", "primary/", "--print-value-only"}).trimmed();
+    };
+    QTRY_COMPARE_WITH_TIMEOUT(stored(), QByteArray("second"), 30'000);
+    action("locks.release")->trigger();
+    QTRY_COMPARE_WITH_TIMEOUT(stored(), QByteArray(), 30'000);
 }
 
 void TestLocksWindow::theApiWithTheLocksIsPreselected()
