@@ -210,10 +210,7 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
     connect(&target, &WriteTarget::changed, this, &NewKeyPage::check);
     connect(m_value, &ValueEditor::edited, this, [this](const QByteArray &value) {
         const QString limit = requestLimitText(m_key->text().toUtf8(), value, m_features.requestLimit);
-        if (limit.isEmpty())
-            m_limit->dismiss();
-        else
-            m_limit->showMessage(Severity::Warning, limit);
+        m_limit->setMessage(Severity::Warning, limit);
         check();
     });
     connect(m_key, &QLineEdit::returnPressed, m_value, &ValueEditor::focusViewer);

@@ -165,10 +165,7 @@ void SaveSheet::showWrite(const Write &write, const QString &cause)
         sentences += write.expected ? tr("Saving overwrites that change.") : tr("Saving recreates the key.");
     if (write.losesExpiry())
         sentences += tr("To keep its lease or set a TTL, choose Stage instead.");
-    if (const QString text = sentences.join(u' ').trimmed(); text.isEmpty())
-        m_cause->dismiss();
-    else if (m_cause->isHidden() || m_cause->text() != text)
-        m_cause->showMessage(Severity::Warning, text);
+    m_cause->setMessage(Severity::Warning, sentences.join(u' ').trimmed());
 }
 
 void SaveSheet::present(const Write &write, const Encoding &encoding, const Siblings &siblings,

@@ -8,6 +8,7 @@
 #include "ui/widgets/flatshapes.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/keyhint.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
@@ -91,7 +92,8 @@ public:
                                                             Qt::ElideRight, detail.width()));
         painter->setFont(m_nameFont);
         const QString whole = index.data().toString();
-        const QString name = painter->fontMetrics().elidedText(whole, Qt::ElideLeft, rest.width());
+        const QString name =
+            painter->fontMetrics().elidedText(withoutFarMiddle(whole), Qt::ElideLeft, rest.width());
         const QString typed = name.left(name == whole ? index.data(completionTypedRole).toInt() : 0);
         painter->drawText(rest, Qt::AlignVCenter, typed);
         painter->setPen(readable(option.palette.color(QPalette::Text), ground));

@@ -27,7 +27,8 @@ TemplateMenu::TemplateMenu(KeySpace &keys, std::function<QString()> text, QWidge
 QList<std::pair<QString, QString>> TemplateMenu::usual() const
 {
     const StoreFeatures features = m_keys.store().features();
-    const QByteArray key = m_keys.lastOpened();
+    // A longer name would fill the editor, and take up to a second to lay out.
+    const QByteArray key = m_keys.lastOpened().size() <= 10'000 ? m_keys.lastOpened() : QByteArray();
     const Condition still{.key = key, .target = Condition::Target::Value};
     // Only a key that is known to be permanent may be written without a lease.
     const auto row = m_keys.index().find(key);

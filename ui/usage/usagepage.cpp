@@ -12,6 +12,7 @@
 #include "ui/usage/usagegains.h"
 #include "ui/usage/usagehead.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/namefit.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
 
@@ -141,8 +142,8 @@ QList<UsagePage::Notice> UsagePage::findings() const
         if (culprit.kind != UsageCulprit::Kind::Nothing || report->isDamaged) {
             CulpritSentence sentence = culpritSentence(*report, culprit, 0);
             // Elide a long key name, because it has no spaces at which the line could wrap.
-            sentence.name =
-                fontMetrics().elidedText(sentence.name, Qt::ElideMiddle, std::max(200, width() * 2 / 5));
+            sentence.name = fontMetrics().elidedText(withoutFarMiddle(sentence.name), Qt::ElideMiddle,
+                                                     std::max(200, width() * 2 / 5));
             notices.first().append(sentence.text());
             notices.first().subject = culprit.name;
         }

@@ -11,6 +11,7 @@
 #include "ui/usage/usagenode.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/widgets/announce.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
@@ -304,7 +305,8 @@ void UsageTreemap::paintTile(QPainter &painter, const Tile &tile, const QByteArr
     const bool hasRoom = place.width() > 6 * line && place.height() > 4 * line;
     const int margin = hasRoom ? 12 : 4;
     QRect room = place.adjusted(margin, margin - 2, -margin, 0);
-    const auto write = [&](const QString &text, const QFont &font, bool mayBeCut) {
+    const auto write = [&](const QString &whole, const QFont &font, bool mayBeCut) {
+        const QString text = withoutFarMiddle(whole);
         const QFontMetrics metrics(font);
         if (metrics.height() > room.height() || (!mayBeCut && metrics.horizontalAdvance(text) > room.width()))
             return;

@@ -2,6 +2,7 @@
 #include "ui/widgets/emptyview.h"
 
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QAbstractItemView>
@@ -73,7 +74,7 @@ void EmptyView::setLinks(const QString &heading, const QStringList &names)
     column->setSpacing(2);
     column->addWidget(plainLabel(heading, m_links), 0, Qt::AlignHCenter);
     for (qsizetype index = 0; index < names.size(); ++index) {
-        QString shown = fontMetrics().elidedText(names[index], Qt::ElideLeft, width() - 96);
+        QString shown = fontMetrics().elidedText(withoutFarMiddle(names[index]), Qt::ElideLeft, width() - 96);
         auto *const link =
             newLinkButton(QStringLiteral("emptyLink"), shown.replace(u'&', QLatin1String("&&")), m_links);
         link->setAccessibleName(names[index]);

@@ -113,11 +113,12 @@ void NameDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
 {
     QStyleOptionViewItem cell = option;
     initStyleOption(&cell, index);
+    const QString whole = std::exchange(cell.text, withoutFarMiddle(cell.text));
     const QStyle &style = *cell.widget->style();
     if (index.column() == m_nameColumn) {
         const int margin = style.pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, cell.widget) + 1;
         const int width = style.subElementRect(QStyle::SE_ItemViewItemText, &cell, cell.widget).width();
-        cell.text = fitName(cell, cell.text, QFontMetrics(cell.font), width - 2 * margin);
+        cell.text = fitName(cell, whole, QFontMetrics(cell.font), width - 2 * margin);
     }
     style.drawControl(QStyle::CE_ItemViewItem, &cell, painter, cell.widget);
 }

@@ -3,6 +3,7 @@
 
 #include "ui/text/englishtexts.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/paletteterms.h"
@@ -59,6 +60,7 @@ protected:
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
     {
         QStyledItemDelegate::initStyleOption(option, index);
+        option->text = withoutFarMiddle(option->text);
         const QColor muted = toneText(option->palette, Tone::Muted);
         if (!(index.flags() & Qt::ItemIsSelectable)) // a heading
             option->palette.setColor(QPalette::Disabled, QPalette::Text, muted);

@@ -7,6 +7,7 @@
 #include "core/session/session.h"
 #include "core/values/valuetext.h"
 #include "ui/text/storetext.h"
+#include "ui/widgets/namefit.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/actionregistry.h"
 
@@ -65,7 +66,8 @@ void UnsavedEdits::showList()
     const std::vector<Link *> links = m_view.session().links();
     for (Link *const link : links) {
         const auto add = [&](const QString &name, const QByteArray &key) {
-            QString text = menu->fontMetrics().elidedText(name, Qt::ElideMiddle, maxEditNameWidth);
+            QString text =
+                menu->fontMetrics().elidedText(withoutFarMiddle(name), Qt::ElideMiddle, maxEditNameWidth);
             text.replace(u'&', QLatin1String("&&"));
             if (links.size() > 1 && link->api() == Api::V2)
                 text += QLatin1String("\tv2");

@@ -154,10 +154,7 @@ void EffectSheet::follow()
     m_text->setVisible(!now.text.isEmpty());
     m_problem->setText(now.problem);
     const QString alert = QString(now.danger + u'\n' + now.warning).trimmed();
-    if (alert.isEmpty())
-        m_danger->dismiss();
-    else if (m_danger->isHidden() || m_danger->text() != alert)
-        m_danger->showMessage(now.danger.isEmpty() ? Severity::Warning : Severity::Critical, alert);
+    m_danger->setMessage(now.danger.isEmpty() ? Severity::Warning : Severity::Critical, alert);
     now.danger.isEmpty() ? m_typedName->ask(writes() && !now.isMinor ? 1 : 0, {}) : m_typedName->askForName();
     check();
 }

@@ -4,6 +4,7 @@
 #include "core/base/printable.h"
 #include "ui/text/format.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 
 #include <QHeaderView>
@@ -79,7 +80,7 @@ private:
         painter.setPen(option.palette.color(QPalette::Text));
         const int width = area.width() - option.fontMetrics.horizontalAdvance(note) - 12;
         painter.drawText(area, Qt::AlignVCenter,
-                         painter.fontMetrics().elidedText(printable(key.write.key), Qt::ElideMiddle, width));
+                         painter.fontMetrics().elidedText(listedName(key.write.key), Qt::ElideMiddle, width));
     }
 
     void paintMatch(QPainter &painter, const QPalette &palette, QRectF area, int row) const

@@ -4,6 +4,7 @@
 #include "ui/widgets/flatshapes.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/keyhint.h"
+#include "ui/widgets/namefit.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/textdirection.h"
 
@@ -70,8 +71,9 @@ void ExactRow::paintEvent(QPaintEvent *)
     const int left = textLeft + fontMetrics().horizontalAdvance(text()) + 6;
     const int right = (m_enter->isHidden() ? m_controlEnter : m_enter)->x() - 8;
     painter.setFont(monospaceFont());
-    drawInOwnDirection(painter, place(left, right), Qt::AlignVCenter | Qt::AlignLeft | Qt::TextSingleLine,
-                       painter.fontMetrics().elidedText(m_key, Qt::ElideMiddle, right - left));
+    drawInOwnDirection(
+        painter, place(left, right), Qt::AlignVCenter | Qt::AlignLeft | Qt::TextSingleLine,
+        painter.fontMetrics().elidedText(withoutFarMiddle(m_key), Qt::ElideMiddle, right - left));
 }
 
 void ExactRow::keyPressEvent(QKeyEvent *event)
