@@ -55,6 +55,7 @@ QList<Shape> shapes()
             {"folders", 160, {tree}},
             {"deep", 100, {tree, results}},
             {"names", 10'000, {tree, table, results}},
+            {"leased-names", 10'000, {{"leases", "leasesList"}, {"changes", "stageList"}, {"usage"}}},
             {"values", 100'000, {tree, table}},
             {"objects", 2'000, {tree}},
             {"leases", 1'000, {{"leases", "leasesList"}}},
@@ -189,7 +190,7 @@ private:
     void inventKeys()
     {
         const QByteArray &shape = m_shape.name;
-        const bool hasFewKeys = shape == "deep" || shape == "names" || shape == "values";
+        const bool hasFewKeys = shape == "deep" || shape.endsWith("names") || shape == "values";
         const int count = hasFewKeys ? 20 : shape == "folders" ? 20 * m_size : m_size;
         QByteArray folder = shape == "objects" ? "/registry/example.com/widgets/shop/" : "/s/";
         for (int level = 0; shape == "deep" && level < m_size; ++level)
@@ -197,7 +198,8 @@ private:
         for (int i = 0; i < count; ++i) {
             if (shape == "folders" && i % 20 == 0)
                 folder = "/s/" + word(8) + '/';
-            PutStep put{.key = folder + word(shape == "names" ? m_size : 12), .value = "{", .isNew = true};
+            PutStep put{
+                .key = folder + word(shape.endsWith("names") ? m_size : 12), .value = "{", .isNew = true};
             if (shape == "objects") {
                 put.value += R"("apiVersion":"example.com/v1","kind":"Widget","metadata":{"name":")" +
                              put.key.sliced(folder.size()) + R"(","namespace":"shop"},)";
@@ -205,7 +207,7 @@ private:
             while (put.value.size() < (shape == "values" ? m_size : 60))
                 put.value += '"' + word(10) + "\":\"" + word(20) + "\",\n";
             put.value += "\"end\":1}";
-            if (shape == "leases" || shape == "locks")
+            if (shape.startsWith("lease") || shape == "locks")
                 put.lease = LeaseChoice::attach(i + 1);
             if (shape == "locks")
                 put = {.key = etcdLockKey(put.key, i + 1), .lease = put.lease};
@@ -225,7 +227,7 @@ private:
             Transaction part;
             part.success = {RemoveStep{.range = KeyRange::all()}};
             m_filledAt = awaited(keys().store().commit(part))->position;
-            const size_t step = m_shape.name == "names" || m_shape.name == "values" ? 1 : 128;
+            const size_t step = m_shape.name.endsWith("names") || m_shape.name == "values" ? 1 : 128;
             for (size_t first = 0; first < m_puts.size(); first += step) {
                 part.success.assign(m_puts.begin() + qsizetype(first),
                                     m_puts.begin() + qsizetype(std::min(first + step, m_puts.size())));
@@ -236,7 +238,8 @@ private:
             }
             waitForIdle();
         }
-        const qint64 wanted = m_shape.name == "staged" ? m_size : 0;
+        const bool stages = m_shape.name == "staged" || m_shape.name == "leased-names";
+        const qint64 wanted = stages ? qint64(m_puts.size()) : 0;
         if (keys().stage().counts().changes == wanted)
             return;
         keys().pending().discardStaged([](const StagedChange &) { return true; });
