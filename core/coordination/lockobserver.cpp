@@ -304,7 +304,7 @@ void LockObserver::merge(Source &source)
                 !std::ranges::binary_search(board.queues(), lock.name, {}, &LockQueue::name))
                 update(lock, {}, source);
         }
-        if (m_keys && (!source.wasRead || source.hasGap))
+        if (m_keys) // at each reading, because etcd 3.7 tells the leases of older keys only later
             dateHolders(board, began);
         source.wasRead = true;
         source.hasGap = source.isPaused;
