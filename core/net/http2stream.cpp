@@ -65,7 +65,7 @@ Http2Stream::Http2Stream(Http2Session &session, const QNetworkRequest &request, 
             endHere(Failure::DeadlineExceeded, TimeoutError,
                     QStringLiteral("no answer within the time given"));
         });
-        m_deadline.setTimerType(call.deadline < 2000 ? Qt::PreciseTimer : Qt::CoarseTimer);
+        m_deadline.setTimerType(Qt::PreciseTimer);
         m_deadline.start(call.deadline);
     }
 }
@@ -197,6 +197,9 @@ void Http2Stream::noteEnded()
 void Http2Stream::noteFailed(Failure failure, const QString &text, std::optional<RequestFate> fate,
                              NetworkError error, int silence, TlsCause tlsCause)
 {
+    // Newer servers reset a stream at its deadline, which can arrive before our own timer has fired.
+    if (failure == Failure::StreamReset && m_deadline.isActive() && m_deadline.remainingTime() <= 1)
+        return noteFailed(Failure::DeadlineExceeded, text, fate, TimeoutError);
     m_failure = failure;
     m_silence = silence;
     m_tlsCause = tlsCause;
