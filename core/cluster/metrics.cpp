@@ -109,8 +109,11 @@ void takeMetric(Metrics &metrics, QByteArrayView name, QByteArrayView labels, QB
         metrics.*field += value;
     } else if (name == "grpc_server_handled_total" || name == "grpc_server_started_total") {
         takeCalls(metrics, name == "grpc_server_handled_total", labels, value);
-    } else if (name == "grpc_server_msg_received_total" && labelOf(labels, "grpc_type=\"") != "unary") {
-        addToMethod(metrics.otherRequests, labelOf(labels, "grpc_method=\""), value);
+    } else if (name.startsWith("grpc_server_msg_") && labelOf(labels, "grpc_type=\"") != "unary") {
+        // Newer servers count the end of a stream as a received message. Each renewal has one answer.
+        if (const QByteArrayView method = labelOf(labels, "grpc_method=\"");
+            name.endsWith(method == "LeaseKeepAlive" ? "_sent_total" : "_received_total"))
+            addToMethod(metrics.otherRequests, method, value);
     } else if (name == "etcd_http_received_total") {
         metrics.calls += value;
         addToMethod(metrics.otherRequests, QByteArray("v2 ").append(labelOf(labels, "method=\"")), value);
