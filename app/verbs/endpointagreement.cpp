@@ -26,7 +26,7 @@ EndpointAgreement::EndpointAgreement(Link &link, Console &console, qint64 connec
                 return answered<void>({});
             m_first = *status;
             QTimer::singleShot(int(std::clamp<qint64>(2 * connectTime, 250, 2'000)), this,
-                               &EndpointAgreement::finishEndpointCheck);
+                               &EndpointAgreement::signInAtSilentEndpoints);
             const QList<QUrl> urls = m_link.endpoints()->urls();
             return forEachCall(size_t(urls.size()), size_t(urls.size()), this,
                                [this, urls](size_t i) { return probeEndpoint(urls[qsizetype(i)]); });
@@ -57,6 +57,23 @@ Call<void> EndpointAgreement::probeEndpoint(const QUrl &endpoint, bool isRepeate
             };
             return chained<void>(m_link.members()->list(endpoint), this, take);
         });
+}
+
+/// etcd can let a call with another cluster's token wait for ever, so that its endpoint seems silent.
+void EndpointAgreement::signInAtSilentEndpoints()
+{
+    QList<QUrl> urls = m_link.endpoints()->urls();
+    urls.removeIf([this](const QUrl &url) { return m_isDone || m_views.contains(url); });
+    m_signingIn = forEachCall(size_t(urls.size()), size_t(urls.size()), this, [this, urls](size_t i) {
+        const QUrl url = urls[qsizetype(i)];
+        return m_link.maintenance()->clusterIdBySignIn(url).transform([this, url](const Result<quint64> &id) {
+            if (id ? *id != 0 && *id != m_first.clusterId : id.error().kind == ErrorKind::Unauthenticated)
+                refuseEndpoint(url, bool(id));
+            return Result<void>();
+        });
+    });
+    m_signingIn.then(this, [this](const Result<void> &) { finishEndpointCheck(); });
+    QTimer::singleShot(2'000, this, &EndpointAgreement::finishEndpointCheck);
 }
 
 /// Fails if `endpoint` is a separate server with the current server's member ID, as identical flags can

@@ -34,6 +34,7 @@ signals:
 private:
     [[nodiscard]] Call<void> probeEndpoint(const QUrl &endpoint, bool isRepeated = false);
     [[nodiscard]] Call<void> checkSameServer(const QUrl &endpoint, qint64 raftIndex);
+    void signInAtSilentEndpoints();
     void compareEndpoints();
     void refuseEndpoint(const QUrl &endpoint, bool isCertain = true);
     void finishEndpointCheck();
@@ -43,6 +44,7 @@ private:
     std::map<QUrl, EndpointView> m_views;
     MemberStatus m_first; // the first status of the current endpoint
     Call<void> m_asking;
+    Call<void> m_signingIn;
     bool m_isDone = false;
     bool m_hasFailed = false;
 };

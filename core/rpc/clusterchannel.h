@@ -53,6 +53,7 @@ public:
     ClusterChannel(EndpointSet endpoints, Connect connect, QObject *parent = nullptr);
     ~ClusterChannel() override;
 
+    [[nodiscard]] static Call<Authenticator::Token> authenticate(Channel &channel, const Login &login);
     [[nodiscard]] Authenticator &authenticator() { return m_authenticator; }
     [[nodiscard]] QUrl endpoint() const { return m_endpoints.current(); }
     [[nodiscard]] const EndpointSet &endpoints() const { return m_endpoints; }
@@ -104,7 +105,6 @@ private:
         QDeadlineTimer pause;
     };
 
-    [[nodiscard]] static Call<Authenticator::Token> authenticate(Channel &channel, const Login &login);
     void signInAt(const QUrl &endpoint);
     [[nodiscard]] Channel &channelTo(const QUrl &endpoint) const;
     void succeeded(const QUrl &endpoint) { m_endpoints.markWorking(endpoint); }

@@ -82,6 +82,8 @@ public:
     /// Asks any address for its status, such as one that a member advertises. The login of the session goes
     /// only to its own endpoints, and to addresses that the user trusts.
     [[nodiscard]] virtual Call<MemberStatus> probe(const QUrl &endpoint) = 0;
+    /// Signs in at one of the session's endpoints, and returns its cluster ID; 0 if no password is used.
+    [[nodiscard]] virtual Call<quint64> clusterIdBySignIn(const QUrl &) { return answered<quint64>(0); }
     /// Succeeds if the member at this address completes a linearizable read. The login goes where that of
     /// probe() does. Adds nothing to the raft log, so with the v2 API the member has to reach the index that
     /// the others have reported instead.

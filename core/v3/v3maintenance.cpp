@@ -4,6 +4,7 @@
 #include "core/base/chained.h"
 #include "core/base/foreachcall.h"
 #include "core/net/unixendpoint.h"
+#include "core/rpc/clusterchannel.h"
 #include "core/rpc/methods.h"
 #include "core/v3/kv.h"
 #include "core/v3/membercall.h"
@@ -123,6 +124,17 @@ Call<MemberStatus> V3Maintenance::probe(const QUrl &endpoint)
             if (!status && channel && hadToken)
                 channel->noteRefusal(endpoint, status.error());
             return status;
+        });
+}
+
+Call<quint64> V3Maintenance::clusterIdBySignIn(const QUrl &endpoint)
+{
+    auto *const cluster = qobject_cast<ClusterChannel *>(m_channel.get());
+    if (!cluster || !cluster->hasToken() || cluster->authenticator().hasGivenToken())
+        return Maintenance::clusterIdBySignIn(endpoint);
+    return ClusterChannel::authenticate(*cluster->member(endpoint), cluster->authenticator().login())
+        .transform([](const Result<Authenticator::Token> &token) {
+            return token ? Result<quint64>(token->clusterId) : token.error();
         });
 }
 

@@ -25,6 +25,7 @@ public:
 
     [[nodiscard]] Call<MemberStatus> status(const QUrl &endpoint = {}) override;
     [[nodiscard]] Call<MemberStatus> probe(const QUrl &endpoint) override;
+    [[nodiscard]] Call<quint64> clusterIdBySignIn(const QUrl &endpoint) override;
     [[nodiscard]] Call<void> probeRead(const QUrl &endpoint) override;
     void trust(const QUrl &endpoint) override;
     [[nodiscard]] Call<std::vector<Alarm>> alarms() override;

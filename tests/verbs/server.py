@@ -36,12 +36,6 @@ def die_with_parent():
 
 
 def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
-
-
-def reserved_port():
     """A free port with a closed connection on it. For a minute, the kernel gives it to nobody else, but etcd can bind it."""
     with socket.create_server(("127.0.0.1", 0)) as probe, socket.create_connection(probe.getsockname()):
         probe.accept()[0].close()
@@ -102,9 +96,9 @@ class Server(Client):
     """It dies with this process at the latest."""
 
     def __init__(self, *flags, scheme="http"):
-        super().__init__(f"127.0.0.1:{reserved_port()}")
+        super().__init__(f"127.0.0.1:{free_port()}")
         self.folder = tempfile.TemporaryDirectory()
-        client, peer = f"{scheme}://{self.endpoint}", f"http://127.0.0.1:{reserved_port()}"
+        client, peer = f"{scheme}://{self.endpoint}", f"http://127.0.0.1:{free_port()}"
         log = Path(self.folder.name, "log")
         with log.open("w") as file:
             self.process = subprocess.Popen(
