@@ -48,9 +48,12 @@ private slots:
         ETCDSCOPE_SOON((trace += tracer.readAllStandardError()).contains("attach"));
         if (!trace.contains("attached"))
             QSKIP("strace may not attach");
+        // The member can learn of the first commit before it hangs. Only the second write leaves it behind.
+        QCOMPARE(leader.etcdctl({"put", "/k", "1"}), "OK\n");
+        ETCDSCOPE_SOON((trace += tracer.readAllStandardError()).contains("fdatasync("));
         QElapsedTimer sinceWrite;
         sinceWrite.start();
-        QCOMPARE(leader.etcdctl({"put", "/k", "1"}), "OK\n");
+        QCOMPARE(leader.etcdctl({"put", "/k", "2"}), "OK\n");
         ETCDSCOPE_SOON(tabWord() == u"Disk hangs");
         qInfo("named after %lld ms", sinceWrite.elapsed());
 
