@@ -9,7 +9,6 @@
 #include <QJsonValue>
 #include <QStringList>
 
-#include <algorithm>
 #include <cmath>
 #include <vector>
 

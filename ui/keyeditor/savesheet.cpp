@@ -187,10 +187,8 @@ void SaveSheet::present(const Write &write, const Encoding &encoding, const Sibl
     const QString limit = requestLimitText(write.key, write.value, features.requestLimit);
     if (!m_problem.isEmpty())
         m_limit->showMessage(Severity::Critical, m_problem);
-    else if (limit.isEmpty())
-        m_limit->dismiss();
     else
-        m_limit->showMessage(Severity::Warning, limit);
+        m_limit->setMessage(Severity::Warning, limit);
     title().setText(tr("Review changes"));
     setAccessibleName(title().text());
     m_stack->setCurrentIndex(0);

@@ -18,7 +18,6 @@
 #include <QDateTime>
 #include <QGuiApplication>
 
-#include <algorithm>
 #include <utility>
 
 namespace etcdscope {

@@ -6,7 +6,6 @@
 #include "ui/text/format.h"
 
 #include <QCoreApplication>
-#include <QDir>
 #include <QStringList>
 
 namespace etcdscope {

@@ -15,7 +15,6 @@
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtable.h"
-#include "ui/workspace/clocktext.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/readingline.h"

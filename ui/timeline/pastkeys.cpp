@@ -4,7 +4,6 @@
 #include "core/edit/keyspace.h"
 #include "core/timeline/timeline.h"
 #include "ui/text/revisiontext.h"
-#include "ui/timeline/eventlook.h"
 
 #include <QDateTime>
 

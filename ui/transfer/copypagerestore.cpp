@@ -15,7 +15,6 @@
 #include <QPushButton>
 
 #include <memory>
-#include <utility>
 
 namespace etcdscope {
 

@@ -5,7 +5,6 @@
 #include "ui/text/format.h"
 #include "ui/values/exittext.h"
 #include "ui/widgets/framerow.h"
-#include "ui/widgets/glyphs.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/listcell.h"

@@ -20,7 +20,6 @@
 #include <QLineEdit>
 #include <QPushButton>
 
-#include <algorithm>
 #include <utility>
 
 namespace etcdscope {

@@ -5,7 +5,6 @@
 #include "ui/transfer/importtext.h"
 #include "ui/widgets/charsetbox.h"
 #include "ui/widgets/formlayout.h"
-#include "ui/widgets/plaintext.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -8,7 +8,6 @@
 #include "ui/text/keytext.h"
 #include "ui/text/query/querysentences.h"
 #include "ui/widgets/formlayout.h"
-#include "ui/widgets/glyphs.h"
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/readingline.h"
 

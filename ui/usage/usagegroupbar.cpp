@@ -24,7 +24,6 @@
 #include <QMenu>
 #include <QStringListModel>
 
-#include <algorithm>
 #include <memory>
 #include <optional>
 #include <utility>

@@ -16,7 +16,6 @@
 #include <QDateTime>
 #include <QPushButton>
 
-#include <algorithm>
 #include <chrono>
 #include <memory>
 

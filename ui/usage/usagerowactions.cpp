@@ -21,7 +21,6 @@
 #include <QKeySequence>
 #include <QPushButton>
 
-#include <memory>
 #include <optional>
 #include <utility>
 

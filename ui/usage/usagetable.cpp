@@ -27,7 +27,6 @@
 #include <array>
 #include <cmath>
 #include <optional>
-#include <vector>
 
 namespace etcdscope {
 

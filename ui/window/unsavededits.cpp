@@ -15,7 +15,6 @@
 #include <QMenu>
 
 #include <algorithm>
-#include <utility>
 #include <vector>
 
 namespace etcdscope {

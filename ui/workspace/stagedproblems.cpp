@@ -9,7 +9,6 @@
 #include "ui/workspace/problemlist.h"
 
 #include <utility>
-#include <vector>
 
 namespace etcdscope {
 

@@ -11,7 +11,6 @@
 #include <QTimeZone>
 
 #include <algorithm>
-#include <utility>
 
 namespace etcdscope {
 

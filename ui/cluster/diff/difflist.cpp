@@ -20,7 +20,6 @@
 #include <QPoint>
 #include <QSplitter>
 
-#include <algorithm>
 #include <array>
 #include <functional>
 #include <memory>

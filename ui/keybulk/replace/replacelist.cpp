@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keybulk/replace/replacelist.h"
 
-#include "core/base/printable.h"
 #include "ui/text/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/namefit.h"

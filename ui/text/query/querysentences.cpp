@@ -8,7 +8,6 @@
 #include "ui/text/format.h"
 
 #include <QCoreApplication>
-#include <QList>
 #include <QLocale>
 #include <QString>
 #include <QStringList>

@@ -4,7 +4,6 @@
 #include "core/base/printable.h"
 
 #include <QChar>
-#include <QList>
 #include <QRegularExpression>
 
 namespace etcdscope {

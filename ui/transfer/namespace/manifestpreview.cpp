@@ -28,7 +28,6 @@
 #include <QScrollArea>
 #include <QStackedWidget>
 
-#include <algorithm>
 #include <optional>
 #include <utility>
 

@@ -15,8 +15,6 @@
 #include <QKeyEvent>
 #include <QPainter>
 
-#include <algorithm>
-
 namespace etcdscope {
 
 namespace {
