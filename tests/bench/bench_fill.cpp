@@ -41,6 +41,8 @@ QByteArray randomOf(qint64 i, int size)
     QByteArray bytes(size, Qt::Uninitialized);
     for (char &byte : bytes)
         byte = char(generator.generate());
+    if (bytes.startsWith("x\x9c")) // it would pass for damaged zlib, and make each search incomplete
+        bytes[0] = 'y';
     return bytes;
 }
 
