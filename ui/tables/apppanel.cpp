@@ -70,7 +70,7 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
     connect(m_view, &TableView::linkRequested, this, &AppPanel::openCurrentLink);
     if (isPast) // there, the commands on keys do not exist
         new QShortcut(
-            QKeySequence::Copy, m_view, [this] { copyRows(TableFormat::Tabs); }, Qt::WidgetShortcut);
+            QKeySequence::Copy, m_view, this, [this] { copyRows(TableFormat::Tabs); }, Qt::WidgetShortcut);
     connect(m_problems, &ProblemList::openKeyRequested, this, &AppPanel::request);
     connect(m_problems, &ProblemList::stageRequested, this,
             [this](const QByteArray &key, const ProblemFix &fix) {
