@@ -65,7 +65,7 @@ void EndpointAgreement::signInAtSilentEndpoints()
     QList<QUrl> urls = m_link.endpoints()->urls();
     urls.removeIf([this](const QUrl &url) { return m_isDone || m_views.contains(url); });
     m_signingIn = forEachCall(size_t(urls.size()), size_t(urls.size()), this, [this, urls](size_t i) {
-        const QUrl url = urls[qsizetype(i)];
+        const QUrl &url = urls[qsizetype(i)];
         return m_link.maintenance()->clusterIdBySignIn(url).transform([this, url](const Result<quint64> &id) {
             if (id ? *id != 0 && *id != m_first.clusterId : id.error().kind == ErrorKind::Unauthenticated)
                 refuseEndpoint(url, bool(id));
