@@ -63,6 +63,7 @@ etcdscope_room(
   rangewatches.cpp
   rangewatches.h
   readretry.h
+  regexoptions.h
   revisionclock.cpp
   revisionclock.h
   rowdetails.cpp

@@ -4,6 +4,7 @@
 #include "core/base/printable.h"
 #include "core/base/utf8.h"
 #include "core/keys/decodedkey.h"
+#include "core/keys/regexoptions.h"
 
 #include <algorithm>
 #include <iterator>
@@ -13,13 +14,6 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t mostMarks = 64;
-
-/// Bounds of one match (pcre2pattern(3), "Setting match resource limits"). Without them an expression like
-/// `(a+)+$` can hold a thread for years.
-QString limits()
-{
-    return QStringLiteral("(*LIMIT_MATCH=100000)(*LIMIT_DEPTH=2000)(*LIMIT_HEAP=4096)");
-}
 
 char lower(char c)
 {
@@ -76,12 +70,13 @@ void KeyMatcher::setExpression()
     QRegularExpression::PatternOptions options = QRegularExpression::DotMatchesEverythingOption;
     if (!m_pattern.matchCase)
         options |= QRegularExpression::CaseInsensitiveOption;
-    m_expression = QRegularExpression(limits() + m_pattern.text, options);
+    const QString prefix = regexOptions(m_pattern.text, 100'000);
+    m_expression = QRegularExpression(prefix + m_pattern.text, options);
     if (m_expression.isValid()) {
         m_expression.optimize();
         return;
     }
-    const qsizetype position = m_expression.patternErrorOffset() - limits().size();
+    const qsizetype position = m_expression.patternErrorOffset() - prefix.size();
     m_fault = Fault{.detail = m_expression.errorString(),
                     .position = std::clamp<qsizetype>(position, 0, m_pattern.text.size())};
 }

@@ -5,6 +5,7 @@
 #include "core/base/threadclock.h"
 #include "core/base/utf8.h"
 #include "core/keys/decodedkey.h"
+#include "core/keys/regexoptions.h"
 #include "core/query/fieldtree.h"
 
 #include <QByteArrayView>
@@ -160,9 +161,8 @@ const QRegularExpression &TextPattern::compiled(bool isWindow)
     std::optional<QRegularExpression> &known = m_compiled[2 * m_level + (isWindow ? 1 : 0)];
     if (known)
         return *known;
-    QString text =
-        QStringLiteral("(*LIMIT_MATCH=%1)(*LIMIT_DEPTH=2000)(*LIMIT_HEAP=4096)").arg(stepLimits[m_level]);
     const QString given = m_expression.value_or(QString());
+    QString text = regexOptions(given, stepLimits[m_level]);
     if (isWindow) // the suffix closes any \Q or comment that the user's regex leaves open
         text += QStringLiteral("\\G(?s:.{0,%1}?)\\K(?:").arg(windowStarts - 1) + given +
                 QLatin1String("\\E(?x)\n)");

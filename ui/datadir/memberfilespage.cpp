@@ -9,7 +9,6 @@
 #include "ui/datadir/requestlist.h"
 #include "ui/datadir/requestpane.h"
 #include "ui/datadir/requesttable.h"
-#include "ui/datadir/whattodopage.h"
 #include "ui/text/datadir/membertext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"

@@ -10,7 +10,6 @@
 #include "ui/values/valueeditor.h"
 #include "ui/values/valueproblems.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/workspace/typedtext.h"
 
 #include <QLineEdit>
 #include <QPushButton>

@@ -2,7 +2,6 @@
 #include "ui/review/stagedreview.h"
 
 #include "core/tables/slots.h"
-#include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
 

@@ -3,7 +3,6 @@
 
 #include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
-#include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
 

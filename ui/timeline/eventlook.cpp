@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/timeline/eventlook.h"
 
-#include "ui/text/format.h"
 #include "ui/workspace/clocktext.h"
 
 #include <QCoreApplication>

@@ -8,7 +8,6 @@
 #include "core/timeline/timelinerecorder.h"
 #include "ui/report/savereport.h"
 #include "ui/timeline/eventlist.h"
-#include "ui/timeline/eventlook.h"
 #include "ui/timeline/logbar.h"
 #include "ui/timeline/momentpage.h"
 #include "ui/timeline/pastkeys.h"
@@ -33,8 +32,6 @@
 #include <QToolButton>
 
 #include <algorithm>
-#include <optional>
-#include <utility>
 
 namespace etcdscope {
 

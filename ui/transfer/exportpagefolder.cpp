@@ -7,7 +7,6 @@
 #include "core/transfer/folderwriter.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
-#include "ui/text/storetext.h"
 #include "ui/transfer/exportpage.h"
 #include "ui/transfer/folderplanview.h"
 #include "ui/transfer/placeform.h"

@@ -7,7 +7,6 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/layouts.h"
-#include "ui/widgets/listcell.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
 

@@ -13,7 +13,6 @@
 #include "ui/text/connections/profiletext.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/linkprompt.h"

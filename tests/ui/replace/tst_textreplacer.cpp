@@ -96,6 +96,12 @@ private slots:
         }
     }
 
+    void anEmptyAlternativeIsTriedAfterALongerOne()
+    {
+        check("b\n", regex(uR"((b|^)b*\w)"_s, u"x"_s), "x\n");
+        check("bB\n", regex(uR"((\s|\b)\n*\s)"_s), "bB");
+    }
+
     void escapesCanBeNamedAndAreNeverSplit()
     {
         check("[\"\\/a\\/\"]", {u"\\/"_s, u"/"_s}, "[\"/a/\"]");

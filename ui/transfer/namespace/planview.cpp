@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/namespace/planview.h"
 
-#include "ui/text/format.h"
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/headersort.h"
