@@ -19,6 +19,9 @@ etcdscope_replay_seed(tst_randomwalk 616471 ui "${CMAKE_COMMAND}" -E env ETCDSCO
 # A cell of a v2 key with a TTL is edited at an outdated revision, and the key is then deleted and recreated.
 etcdscope_replay_seed(tst_randomwalk 970405 ui "${CMAKE_COMMAND}" -E env ETCDSCOPE_WALK=7,50 $<TARGET_FILE:test_ui_walk>
                       tst_randomwalk nothingIsLostOrWrittenUnseen:v2)
+# Save runs in the New Key form, which an earlier step has left open.
+etcdscope_replay_seed(tst_randomwalk 48163 ui "${CMAKE_COMMAND}" -E env ETCDSCOPE_WALK=13,50 $<TARGET_FILE:test_ui_walk>
+                      tst_randomwalk nothingIsLostOrWrittenUnseen:v3)
 # An alias without an anchor is a name, and an inline table has a line break.
 etcdscope_replay_seed(syntax_agreement 616471 unit /usr/bin/python3 -B
                       "${CMAKE_SOURCE_DIR}/tests/unit/validation/agreement.py" $<TARGET_FILE:validate_cases>)

@@ -188,6 +188,8 @@ class TestRandomWalk : public QObject, walk::WalkLocations
             settle();
         if (id == "keys.revert" || id == "keys.undoDiscard")
             id == "keys.revert" ? forgivePending(view().current().key()) : unwritten.forgiveAll();
+        if (id == "keys.save" && shows("newKeyName")) // the form shows what it creates, and has no review
+            promised[textOf("newKeyName")] = keys().drafts().newKey().value;
         const QByteArray target = view().currentTarget().bytes;
         const auto *const action = w->view->findChild<QAction *>(QLatin1String(id));
         const bool usesPalette = action && chance(25);

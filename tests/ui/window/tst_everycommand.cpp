@@ -377,6 +377,12 @@ class TestEveryCommand : public QObject, TargetFixture
             return "it has copied nothing";
         if (!soon([this] { return !isSheetReading(); }))
             return "its sheet does not finish reading";
+        const auto hasAppliedOrAsks = [&] {
+            return keys().stage().counts().changes != staged || part("applyConfirm");
+        };
+        if (id == "changes.apply" && hasRun && QByteArray(situation.page) == "changes" &&
+            !soon(hasAppliedOrAsks))
+            return "it neither applies nor asks";
         QStringList added = traces(showsItsKey);
         added.removeIf([&before](const QString &text) { return before.contains(text); });
         Words meant = wordsIn(added);
