@@ -192,7 +192,8 @@ class TestRandomWalk : public QObject, walk::WalkLocations
             promised[textOf("newKeyName")] = keys().drafts().newKey().value;
         const QByteArray target = view().currentTarget().bytes;
         const auto *const action = w->view->findChild<QAction *>(QLatin1String(id));
-        const bool usesPalette = action && chance(25);
+        // With the focus in an editor, the palette's first Paste is that of the text.
+        const bool usesPalette = action && chance(25) && id != "keys.paste";
         if (usesPalette ? !runFromPalette(ActionRegistry::fullTextOf(action).remove(u'…')) : !run(id))
             return;
         count(usesPalette ? "command from the palette" : "command");
