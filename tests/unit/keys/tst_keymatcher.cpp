@@ -112,6 +112,7 @@ void TestKeyMatcher::matchesAndMarks_data()
     row("fuzzy bytes", {text("\\xff\\x00"), Kind::Fuzzy}, bytes("[\xff]a[\0]", 7));
     row("expression", {text("k\\d+"), Kind::RegularExpression}, "/a/[k12]/[K3]");
     row("expression, a repeat after alternatives", {text("(b|^)b*\\w"), Kind::RegularExpression}, "[b]/");
+    row("expression, the same in a later branch", {text(".*x|(b|^)b*\\w"), Kind::RegularExpression}, "[b]/");
     row("expression, this case", {text("K\\d+"), Kind::RegularExpression, true}, "/a/k12/[K3]");
     row("expression, anchored", {text("^/app/[^/]+$"), Kind::RegularExpression}, "[/app/key]");
     row("expression with a byte", {text("\\xff."), Kind::RegularExpression}, "a[\xff\x01]b");
