@@ -84,7 +84,7 @@ QString shown(const QString &path)
 ValueFiles::ValueFiles(OpenTabs &openTabs, ValueEditor &editor, MessageBar &bar, QObject *parent)
     : QObject(parent)
     , m_bar(bar)
-    , m_question(std::bind_front(askForValueFile, std::ref(openTabs)))
+    , m_openTabs(openTabs)
 {
     setObjectName(QStringLiteral("valueFiles"));
     m_progress.setInterval(progressPause);
@@ -108,7 +108,8 @@ ValueFiles::~ValueFiles()
 
 void ValueFiles::askLoad()
 {
-    m_question(m_editor, tr("Load Value from File"), {}, [this](const QString &path) { load(path); });
+    askForValueFile(m_openTabs, m_editor, tr("Load Value from File"), {},
+                    [this](const QString &path) { load(path); });
 }
 
 void ValueFiles::load(const QString &path)
@@ -177,8 +178,8 @@ void ValueFiles::dismissUnsavedMessage()
 
 void ValueFiles::askSave(const QString &suggestedName)
 {
-    m_question(m_editor, tr("Save Value to File"), suggestedName,
-               [this](const QString &path) { save(path); });
+    askForValueFile(m_openTabs, m_editor, tr("Save Value to File"), suggestedName,
+                    [this](const QString &path) { save(path); });
 }
 
 void ValueFiles::save(const QString &path)

@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <QByteArray>
 #include <QObject>
 #include <QString>
 #include <QTimer>
 
-#include <functional>
 #include <memory>
-
-class QWidget;
 
 namespace etcdscope {
 
@@ -17,11 +13,6 @@ class MessageBar;
 class OpenTabs;
 class ValueEditor;
 struct FileWork;
-
-/// Asks the user for a file to read, or, with a `suggestedName`, for a file to write. Returns at once. Calls
-/// `chosen` when the user has chosen a file.
-using FileQuestion = std::function<void(QWidget *parent, const QString &title, const QString &suggestedName,
-                                        std::function<void(const QString &path)> chosen)>;
 
 /// Loads a file into a value editor, and saves the value to a file, byte for byte. A worker reads and writes,
 /// one file at a time. Progress, results and errors are shown in the message bar. Owned by the page of the
@@ -40,9 +31,6 @@ public:
 
     /// Serves another editor from now on. The former one must still exist.
     void setEditor(ValueEditor &editor);
-
-    /// For tests: `question` replaces the dialog.
-    void setQuestion(FileQuestion question) { m_question = std::move(question); }
 
     void askLoad();
     void load(const QString &path);
@@ -68,7 +56,7 @@ private:
 
     ValueEditor *m_editor = nullptr;
     MessageBar &m_bar;
-    FileQuestion m_question;
+    OpenTabs &m_openTabs;
     std::shared_ptr<FileWork> m_reading;
     QString m_readingPath;
     QString m_unsavedMessage;

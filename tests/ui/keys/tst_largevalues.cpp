@@ -3,6 +3,7 @@
 #include "tests/support/dragposition.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"
+#include "tests/support/waiting.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/values/valueeditor.h"
 #include "ui/values/valuefiles.h"
@@ -15,6 +16,7 @@
 #include <QCheckBox>
 #include <QDropEvent>
 #include <QFile>
+#include <QFileDialog>
 #include <QLineEdit>
 #include <QMimeData>
 #include <QPushButton>
@@ -78,13 +80,11 @@ private slots:
     {
         QFETCH(QByteArray, bytes);
         open("before");
-        m_keys->find<ValueFiles>("valueFiles")->setQuestion(answer(file("in", bytes)));
-        m_keys->action("keys.loadFile")->trigger();
+        chooseFile("keys.loadFile", file("in", bytes));
         QTRY_COMPARE(draft(), bytes);
         QTRY_VERIFY(m_keys->isShown("undoLoadButton"));
         const QString out = m_folder->filePath(QStringLiteral("out"));
-        m_keys->find<ValueFiles>("valueFiles")->setQuestion(answer(out));
-        m_keys->action("keys.saveFile")->trigger();
+        chooseFile("keys.saveFile", out);
         QTRY_VERIFY(fileMessage().contains(QStringLiteral("Saved to")));
         QCOMPARE(m_suggested, QStringLiteral("large.txt"));
         QCOMPARE(content(out), bytes);
@@ -532,12 +532,17 @@ private:
         QFile in(path);
         return in.open(QIODevice::ReadOnly) ? in.readAll() : QByteArray("no file");
     }
-    [[nodiscard]] FileQuestion answer(const QString &path)
+    void chooseFile(const char *command, const QString &path)
     {
-        return [this, path](QWidget *, const QString &, const QString &suggested, const auto &chosen) {
-            m_suggested = suggested;
-            chosen(path);
-        };
+        m_keys->action(command)->trigger();
+        ETCDSCOPE_SOON(QApplication::activeModalWidget());
+        auto *const dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget());
+        QWidget *const window = dialog->parentWidget()->window();
+        m_suggested = QFileInfo(dialog->selectedFiles().value(0)).fileName();
+        dialog->close();
+        emit dialog->fileSelected(path);
+        window->activateWindow(); // the offscreen platform does not do that after a dialog
+        ETCDSCOPE_SOON(window->isActiveWindow());
     }
     [[nodiscard]] QString fileMessage() const { return m_keys->find<MessageBar>("fileMessage")->text(); }
     [[nodiscard]] QString result() const { return m_keys->find<QLabel>("valueFindResult")->text(); }
