@@ -11,7 +11,6 @@
 #include <QtEndian>
 
 #include <algorithm>
-#include <limits>
 #include <string>
 
 #include <zlib.h>

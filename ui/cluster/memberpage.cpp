@@ -31,7 +31,6 @@
 #include <QStringList>
 #include <QVBoxLayout>
 
-#include <algorithm>
 #include <cmath>
 #include <functional>
 #include <utility>

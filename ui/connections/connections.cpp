@@ -18,7 +18,6 @@
 #include <QPointer>
 #include <QWidget>
 
-#include <array>
 #include <utility>
 
 namespace etcdscope {

@@ -9,7 +9,6 @@
 #include "ui/workspace/workspace.h"
 
 #include <algorithm>
-#include <memory>
 #include <utility>
 
 namespace etcdscope {

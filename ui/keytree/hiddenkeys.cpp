@@ -17,8 +17,6 @@
 #include <QListWidget>
 #include <QPushButton>
 
-#include <algorithm>
-
 namespace etcdscope {
 
 namespace {
