@@ -116,9 +116,7 @@ qsizetype KeySpace::changesInMemoryOnly() const
 {
     if (!drafts().isKept() || !m_work)
         return drafts().isKept() ? 0 : stage().counts().changes;
-    return stage().counts().changes -
-           std::ranges::count_if(m_work->secrets().withoutSecrets(stage().changes()),
-                                 [](const SharedChange &change) { return !change->isNewName(); });
+    return m_work->withheldChangeCount();
 }
 
 bool KeySpace::keepsTemplate(const QString &text) const

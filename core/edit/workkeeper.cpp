@@ -634,6 +634,17 @@ void WorkKeeper::setSecretRules(const std::shared_ptr<const SecretRules> &rules)
         });
 }
 
+qsizetype WorkKeeper::withheldChangeCount() const
+{
+    const Stage &stage = m_pending.stage();
+    const bool isSaved = !m_dirty && m_savesUnderWay == 0;
+    const auto isKept = [&](const SharedChange &change) {
+        return !change->isNewName() && !(isSaved && withholdsChange(change->write.key));
+    };
+    const StagedChanges changes = isSaved ? stage.changes() : m_secrets.withoutSecrets(stage.changes());
+    return stage.counts().changes - std::ranges::count_if(changes, isKept);
+}
+
 void WorkKeeper::removeStoredSecrets()
 {
     m_secrets.stored.clear();
@@ -709,7 +720,9 @@ Call<void> WorkKeeper::save()
         return writeFile(*file, version, all, secrets, state);
     });
     const Promise<void> promise;
+    ++m_savesUnderWay;
     letFinish(std::move(writing), this, [this, promise, isWhole](const Result<Saving> &saving) {
+        --m_savesUnderWay;
         if (!saving->complaint.isEmpty()) {
             m_pending.setKept(false);
             emit failed(saving->complaint);

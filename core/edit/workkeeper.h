@@ -92,6 +92,8 @@ public:
     /// Whether the last save left out staged changes, because they have secrets.
     [[nodiscard]] bool withholdsSecrets() const { return !m_withheld.isEmpty(); }
     [[nodiscard]] bool withholdsChange(const QByteArray &key) const { return m_withheld.contains(key); }
+    /// How many staged changes the file lacks once all is saved. Scans their values if a save is still due.
+    [[nodiscard]] qsizetype withheldChangeCount() const;
     /// Lets the secrets and lasting runs of a file that was read stay on disk. Call it when this keeper takes
     /// over that work.
     void addStoredSecrets(const SavedWork &work);
@@ -190,6 +192,7 @@ private:
     bool m_started = false; // the file was read or set aside, and may be written
     bool m_stopped = false;
     bool m_dirty = false;
+    int m_savesUnderWay = 0;
     bool m_hasStoredKubernetesSecrets = false;
     bool m_hasAskedForKey = false;  // to encrypt with
     bool m_isWaitingForKey = false; // the same; the log is held, and saves are deferred

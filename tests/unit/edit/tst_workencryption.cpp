@@ -286,6 +286,21 @@ private slots:
         QCOMPARE(m_run->templates.texts().keys(), QStringList{u"plain"_s});
     }
 
+    void withheldChangesAreCountedBeforeDuringAndAfterASave()
+    {
+        QVERIFY(open(State::Locked) && beginDelete("/other", "1"));
+        WorkKeeper &keeper = m_run->keeper;
+        (void)m_run->pending.put({Write::create("/b", "1")});
+        for (int count = 1; count <= 2; ++count) {
+            (void)m_run->pending.put({Write::create(QByteArray::number(count) + "/password", "hunter2")});
+            QCOMPARE(keeper.withheldChangeCount(), count);
+            Call<void> saving = keeper.save();
+            QCOMPARE(keeper.withheldChangeCount(), count);
+            QVERIFY(succeeds(std::move(saving)) && !isOnDisk("hunter2"));
+            QCOMPARE(keeper.withheldChangeCount(), count);
+        }
+    }
+
     void binaryValuesAreDecoded()
     {
         // gzip of {"password":"hunter2"} and of {"port":1}
