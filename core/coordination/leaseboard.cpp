@@ -334,7 +334,7 @@ void LeaseBoard::askSome()
         return m_askTimer.stop();
     const qint64 now = steadyNow();
     m_spentUntil = std::max(m_spentUntil, now - burstSpan);
-    if (m_spentUntil < now && !m_saving.isActive())
+    if (m_spentUntil < now && !m_saving.isActive() && now >= m_savedAt + turnInterval)
         saveLastValues();
     while (m_spentUntil < now && m_asking.size() < mostOpenQuestions) {
         KnownLease *lease = nextInTurn();
@@ -374,12 +374,12 @@ void LeaseBoard::saveLastValues()
         return lease && lease->hasEnded() && !lease->lastEntries && !lease->lastKeys.empty() &&
                lease->lastKeys.size() <= mostKeys;
     });
-    if (next == m_retired.end() || steadyNow() < m_savedAt + turnInterval)
+    m_savedAt = steadyNow(); // also if there is nothing to save, since the search takes time
+    if (next == m_retired.end())
         return;
     KnownLease &lease = m_known[*next];
     lease.lastEntries.emplace();
     std::ranges::sort(lease.lastKeys);
-    m_savedAt = steadyNow();
     m_spentUntil += questionInterval;
     m_saving = readKeys(m_store, lease.lastKeys, lease.lastKeysAt)
                    .then(this, [this, id = lease.id](const Result<std::vector<Entry>> &entries) {
