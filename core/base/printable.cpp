@@ -6,6 +6,7 @@
 #include <QChar>
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
 
 namespace etcdscope {
@@ -73,10 +74,10 @@ QString printable(QByteArrayView bytes, std::vector<qsizetype> *places)
     QString text;
     text.reserve(bytes.size());
     if (places)
-        places->clear();
-    const auto notePlace = [places, &text](int count) {
+        places->resize(size_t(bytes.size()) + 1);
+    const auto notePlace = [places, &text](qsizetype byte, int count) {
         if (places)
-            places->insert(places->end(), size_t(count), text.size());
+            std::fill_n(places->begin() + byte, count, text.size());
     };
     bool afterShown = false; // a combining mark is shown only on a character it was written for
     for (qsizetype i = 0; i < bytes.size();) {
@@ -87,8 +88,8 @@ QString printable(QByteArrayView bytes, std::vector<qsizetype> *places)
              runEnd != end && *runEnd > ' ' && *runEnd < 0x7f && *runEnd != '\\';)
             ++runEnd;
         if (const qsizetype plain = runEnd - run; plain > 0) {
-            for (qsizetype k = 0; places && k < plain; ++k)
-                places->push_back(text.size() + k);
+            if (places)
+                std::iota(places->begin() + i, places->begin() + i + plain, text.size());
             text += QLatin1String(run, plain);
             afterShown = true;
             i += plain;
@@ -101,19 +102,19 @@ QString printable(QByteArrayView bytes, std::vector<qsizetype> *places)
         const bool shown = length > 0 && hasVisibleGlyph(codePoint) && !edgeSpace && !looksLikeEscape(rest) &&
                            (afterShown || !isMark(codePoint));
         if (length < 2 || shown)
-            notePlace(qMax(1, length));
+            notePlace(i, qMax(1, length));
         if (shown)
             text += QString::fromUcs4(&codePoint, 1);
         else
             for (int k = 0; k < qMax(1, length); ++k) {
                 if (length > 1)
-                    notePlace(1);
+                    notePlace(i + k, 1);
                 appendHex(text, uchar(bytes[i + k]));
             }
         afterShown = shown;
         i += qMax(1, length);
     }
-    notePlace(1);
+    notePlace(bytes.size(), 1);
     return text;
 }
 

@@ -331,7 +331,7 @@ void KeyTreeDelegate::paintName(QPainter &painter, const QStyleOptionViewItem &i
     const auto *const tree = qobject_cast<const KeyTreeView *>(item.widget);
     const QString before = tree ? tree->namesBefore(index) : QString();
     QString name = before + item.text;
-    int width = metrics.horizontalAdvance(withoutFarMiddle(name));
+    int width = metrics.horizontalAdvance(withoutFarMiddle(name, room));
     const bool isAltered = width > room || mayHaveLookalike(name);
     if (isAltered) {
         name = elideApart(name, tree ? tree->namesOnScreen() : QStringList(), metrics, room);

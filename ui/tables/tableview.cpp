@@ -18,7 +18,6 @@
 #include <QFocusEvent>
 #include <QFontMetrics>
 #include <QHeaderView>
-#include <QItemSelectionRange>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QModelIndex>
@@ -54,7 +53,7 @@ QString cutRowName(const QModelIndex &cell, const QFontMetrics &font, int width)
 {
     constexpr int reach = 30; // rows; about a screen
     const QString name = cell.data().toString();
-    if (font.horizontalAdvance(name) <= width && !mayHaveLookalike(name))
+    if (font.horizontalAdvance(withoutFarMiddle(name, width)) <= width && !mayHaveLookalike(name))
         return name;
     QStringList others;
     for (int row = std::max(cell.row() - reach, 0);

@@ -54,9 +54,9 @@ QString listedName(const QByteArray &key)
     return name.size() <= 400 ? name : name.left(300) + QChar(u'…') + name.right(99);
 }
 
-QString withoutFarMiddle(const QString &text)
+QString withoutFarMiddle(const QString &text, int width)
 {
-    constexpr qsizetype kept = 400; // at each end
+    const qsizetype kept = std::clamp(width / 3, 60, 400); // at each end; a narrow letter takes 3 pixels
     return text.size() <= 2 * kept + 2 ? text : keepAround(text, {0, text.size() - 1}, kept - 1);
 }
 
@@ -70,7 +70,7 @@ QString elideApart(const QString &name, const QStringList &others, const QFontMe
 {
     if (const QString marked = withLookalikesMarked(name, others); marked != name)
         return elideApart(marked, others, metrics, width, mode);
-    QString cut = metrics.elidedText(withoutFarMiddle(name), mode, width);
+    QString cut = metrics.elidedText(withoutFarMiddle(name, width), mode, width);
     const qsizetype head = firstDifference(name, cut);
     const auto readsSame = [&](const QString &other) {
         return other != name && other.startsWith(cut.left(head)) && other.endsWith(cut.mid(head + 1));
@@ -90,15 +90,15 @@ QString elideApart(const QString &name, const QStringList &others, const QFontMe
 QString fitName(const QStyleOptionViewItem &cell, const QString &name, const QFontMetrics &metrics, int width,
                 Qt::TextElideMode mode)
 {
-    const QString ends = withoutFarMiddle(name);
-    QString cut = metrics.elidedText(ends, mode, width);
+    QString cut = metrics.elidedText(withoutFarMiddle(name, width), mode, width);
     ColumnPolicy *const policy = (cut != name || mayHaveLookalike(name)) && cell.index.isValid()
                                      ? ColumnPolicy::of(*cell.widget)
                                      : nullptr;
     if (!policy)
         return cut;
     if (cut != name)
-        policy->requestRoom(cell.index.column(), metrics.horizontalAdvance(ends) + 1 - width);
+        policy->requestRoom(cell.index.column(),
+                            metrics.horizontalAdvance(withoutFarMiddle(name)) + 1 - width);
     return elideApart(name, policy->textsOnScreen(cell.index.column()), metrics, width, mode);
 }
 
@@ -113,7 +113,7 @@ void NameDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
 {
     QStyleOptionViewItem cell = option;
     initStyleOption(&cell, index);
-    const QString whole = std::exchange(cell.text, withoutFarMiddle(cell.text));
+    const QString whole = std::exchange(cell.text, withoutFarMiddle(cell.text, cell.rect.width()));
     const QStyle &style = *cell.widget->style();
     if (index.column() == m_nameColumn) {
         const int margin = style.pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, cell.widget) + 1;

@@ -12,9 +12,9 @@ namespace etcdscope {
 /// Keeps `context` characters on both sides of each position, and puts an ellipsis into each gap.
 [[nodiscard]] QString keepAround(const QString &name, QList<qsizetype> positions, qsizetype context);
 
-/// Replaces the middle of a very long text, for which no window has room, with an ellipsis. Qt lays out all
-/// of a text before it measures or elides it.
-[[nodiscard]] QString withoutFarMiddle(const QString &text);
+/// Replaces the middle of a text that is far wider than `width` pixels, or than any window, with an ellipsis.
+/// Qt lays out all of a text before it measures or elides it.
+[[nodiscard]] QString withoutFarMiddle(const QString &text, int width = 1'200);
 
 /// Cuts a text that is too long to lay out. It keeps the ends, and each place where it begins to differ from
 /// one of `others`, so that two texts never read the same.

@@ -199,7 +199,7 @@ void ResultDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
         return QStyledItemDelegate::paint(painter, item, index);
 
     initStyleOption(&item, index);
-    item.text = withoutFarMiddle(item.text);
+    item.text = withoutFarMiddle(item.text, item.rect.width());
     const QStyle &style = *item.widget->style();
     const int margin = style.pixelMetric(QStyle::PM_FocusFrameHMargin, &item, item.widget) + 1;
     const bool hasDraft = isKey && index.data(KeyTreeModel::DraftRole).toBool();
