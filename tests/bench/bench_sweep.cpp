@@ -31,6 +31,7 @@ namespace {
 constexpr double stallBound = 50; // ms
 constexpr double growthBound = 15;
 constexpr double idleBound = 3; // percent of a core
+constexpr double working = 15;  // percent of a core
 
 /// A page, and the list on it whose rows are selected.
 struct Place
@@ -101,7 +102,7 @@ void settle()
 {
     const QDeadlineTimer deadline(10'000);
     for (int calm = 0; calm < 2 && !deadline.hasExpired();)
-        calm = live(40) < 15 ? calm + 1 : 0;
+        calm = live(40) < working ? calm + 1 : 0;
 }
 
 Cost costOf(const std::function<void()> &act)
@@ -121,7 +122,7 @@ Cost costOf(const std::function<void()> &act)
     cost.memory += mebibytesOf(process, "VmHWM:");
     cost.idle = live(60);
     // A single repaint is much in so short a time. Work that begins late but ends belongs to the command.
-    for (int second = 0; second < 3 && cost.idle > idleBound; ++second) {
+    for (int second = 0; cost.idle > (second < 3 ? idleBound : working) && second < 20; ++second) {
         cost.cpu += second > 0 ? 10 * cost.idle : 0;
         cost.idle = live(1'000);
     }
@@ -356,9 +357,13 @@ private:
             if (!action(id.constData()) || !measureCommand(u"window all "_s, action(id.constData())))
                 continue;
             closeWhatHasOpened();
-            if ((!session || session != window().currentSession()) && !openWindow())
+            const bool isReplaced = !session || session != window().currentSession();
+            if (isReplaced && !openWindow())
                 qFatal("The window did not open again");
             getInto(place, true);
+            // A new window reads all TTLs, which is not the next command's work.
+            for (int second = 0; isReplaced && second < 20 && live(1'000) > working;)
+                ++second;
         }
     }
 
