@@ -6,7 +6,6 @@
 #include <QPointer>
 
 #include <algorithm>
-#include <utility>
 
 namespace etcdscope {
 

@@ -8,7 +8,6 @@
 #include <array>
 #include <google/protobuf/io/coded_stream.h>
 #include <optional>
-#include <tuple>
 
 namespace etcdscope {
 

@@ -202,6 +202,7 @@ void LeasesWorkspace::updateRows()
                                                                     : Alive]
             .rows.push_back(QByteArray::number(lease->id));
     list().setGroups(std::move(groups));
+    m_areAllTimed = false;
 }
 
 bool LeasesWorkspace::hasAllRows() const
@@ -242,12 +243,15 @@ void LeasesWorkspace::explainList()
         nothing().setContent(tr("No leases"), tr("When a lease expires, its keys are deleted."),
                              m_grant->isEnabled() ? ActionRegistry::plainTextOf(m_grant) : QString());
 
+    if (m_areAllTimed) // counting 10,000 leases with each tick would keep the page busy
+        return;
     qint64 alive = 0;
     qint64 asked = 0;
     for (const auto &[id, lease] : m_board.all()) {
         alive += !lease.hasEnded();
         asked += !lease.hasEnded() && lease.clock.granted() > 0;
     }
+    m_areAllTimed = asked == alive && !list().isEmpty();
     if (!list().isEmpty() && m_board.leases().countsDown())
         list().setNote(
             Alive, asked < alive ? tr("TTL loaded for %1 of %2").arg(formatNumber(asked), formatNumber(alive))

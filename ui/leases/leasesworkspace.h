@@ -63,6 +63,7 @@ private:
     Call<ReadResult> m_readingKey;
     QAction *m_grant = nullptr;
     LeasePage *m_page = nullptr; // made when it is needed
+    bool m_areAllTimed = false;
 };
 
 [[nodiscard]] WorkspaceSpec leasesWorkspace();
