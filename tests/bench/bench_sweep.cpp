@@ -201,13 +201,14 @@ private:
                 folder = "/s/" + word(8) + '/';
             PutStep put{
                 .key = folder + word(shape.endsWith("names") ? m_size : 12), .value = "{", .isNew = true};
-            if (shape == "objects") {
-                put.value += R"("apiVersion":"example.com/v1","kind":"Widget","metadata":{"name":")" +
-                             put.key.sliced(folder.size()) + R"(","namespace":"shop"},)";
-            }
             while (put.value.size() < (shape == "values" ? m_size : 60))
                 put.value += '"' + word(10) + "\":\"" + word(20) + "\",\n";
             put.value += "\"end\":1}";
+            if (shape == "objects") { // as an API server stores them: with a UID, and as one line
+                put.value = R"({"apiVersion":"example.com/v1","kind":"Widget","metadata":{"name":")" +
+                            put.key.sliced(folder.size()) + R"(","namespace":"shop","uid":")" + word(32) +
+                            R"("},"spec":)" + put.value.replace("\n", "") + "}\n";
+            }
             if (shape.startsWith("lease") || shape == "locks")
                 put.lease = LeaseChoice::attach(i + 1);
             if (shape == "locks")
