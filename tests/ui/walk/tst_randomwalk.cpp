@@ -6,6 +6,7 @@
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keytree/keytreeview.h"
+#include "ui/values/valueproblems.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/editormasks.h"
 
@@ -188,7 +189,8 @@ class TestRandomWalk : public QObject, walk::WalkLocations
             settle();
         if (id == "keys.revert" || id == "keys.undoDiscard")
             id == "keys.revert" ? forgivePending(view().current().key()) : unwritten.forgiveAll();
-        if (id == "keys.save" && shows("newKeyName")) // the form shows what it creates, and has no review
+        const bool creates = id == "keys.save" && shows("newKeyName");
+        if (creates) // the form shows what it creates, and has no review
             promised[textOf("newKeyName")] = keys().drafts().newKey().value;
         const QByteArray target = view().currentTarget().bytes;
         const auto *const action = w->view->findChild<QAction *>(QLatin1String(id));
@@ -197,6 +199,13 @@ class TestRandomWalk : public QObject, walk::WalkLocations
         if (usesPalette ? !runFromPalette(ActionRegistry::fullTextOf(action).remove(u'…')) : !run(id))
             return;
         count(usesPalette ? "command from the palette" : "command");
+        if (creates) { // the write begins only when the value is checked
+            soon([this] {
+                return std::ranges::all_of(w->view->findChildren<ValueEditor *>(), [](ValueEditor *editor) {
+                    return editor->problems().isCurrent();
+                });
+            });
+        }
         m_copied = id == "keys.copyKey" || id == "keys.cut" ? target : m_copied;
         pasted = id == "keys.paste" ? m_copied : QByteArray();
         if (!QByteArrayList{"keys.readOnDemand", "keys.stopReading", "keys.typedTables"}.contains(id))
