@@ -14,6 +14,7 @@
 #include "core/edit/workconflicts.h"
 #include "core/edit/workkeysource.h"
 #include "core/edit/writeaheadlog.h"
+#include "core/values/keptmasks.h"
 #include "core/values/secretrules.h"
 
 #include <QDir>
@@ -637,7 +638,9 @@ void WorkKeeper::setSecretRules(const std::shared_ptr<const SecretRules> &rules)
 qsizetype WorkKeeper::withheldChangeCount() const
 {
     const Stage &stage = m_pending.stage();
-    const bool isSaved = !m_dirty && m_savesUnderWay == 0;
+    // A mask can be newer than the last save, and the destructor may save once more.
+    const auto hasMask = [&](const auto &one) { return m_secrets.masks->wasUsedFor(one->write.key); };
+    const bool isSaved = !m_dirty && m_savesUnderWay == 0 && std::ranges::none_of(stage.changes(), hasMask);
     const auto isKept = [&](const SharedChange &change) {
         return !change->isNewName() && !(isSaved && withholdsChange(change->write.key));
     };

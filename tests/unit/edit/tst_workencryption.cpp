@@ -5,6 +5,7 @@
 #include "core/edit/workconflicts.h"
 #include "core/edit/workkeeper.h"
 #include "core/preferences/preferences.h"
+#include "core/values/keptmasks.h"
 #include "core/values/secretrules.h"
 #include "tests/support/memoryworkkeys.h"
 #include "tests/support/shareddata.h"
@@ -299,6 +300,8 @@ private slots:
             QVERIFY(succeeds(std::move(saving)) && !isOnDisk("hunter2"));
             QCOMPARE(keeper.withheldChangeCount(), count);
         }
+        m_run->pending.drafts().masks()->add("/b", {KeptMask{.bytes = "1"}});
+        QCOMPARE(keeper.withheldChangeCount(), 3);
     }
 
     void binaryValuesAreDecoded()
