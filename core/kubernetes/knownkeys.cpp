@@ -20,7 +20,8 @@ bool isInUsualFolder(QByteArrayView key, QByteArrayView folder)
 
 bool isInGuessedFolder(QByteArrayView key, QByteArrayView folder)
 {
-    const std::optional<ResourcePath> path = ResourcePath::guessed(key);
+    // Leases and Events have names of at most 253 bytes, and lists ask with each repaint.
+    const std::optional<ResourcePath> path = key.size() > 8'192 ? std::nullopt : ResourcePath::guessed(key);
     return path && path->folder == folder;
 }
 

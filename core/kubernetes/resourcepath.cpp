@@ -194,7 +194,7 @@ std::optional<ResourcePath> ResourcePath::guessed(QByteArrayView key)
     // "example.com/roles/shop/a" is not a Role, and "pods/clusterroles/a" is not a ClusterRole. Exception: a
     // dotted first part of the whole key is more likely a prefix than an API group.
     std::optional<ResourcePath> best = usual;
-    qsizetype slash = key.size() > 8'192 ? 0 : key.lastIndexOf('/'); // no object has so long a name
+    qsizetype slash = key.lastIndexOf('/');
     for (int parts = 2; parts <= 4 && slash > 0; ++parts) {
         slash = key.lastIndexOf('/', slash - 1);
         const std::optional<ResourcePath> path = below(key.first(slash + 1), key);

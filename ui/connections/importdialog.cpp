@@ -26,7 +26,6 @@
 
 #include <algorithm>
 #include <initializer_list>
-#include <utility>
 
 namespace etcdscope {
 

@@ -33,7 +33,6 @@
 #include <QPushButton>
 
 #include <algorithm>
-#include <utility>
 
 namespace etcdscope {
 

@@ -26,7 +26,6 @@
 #include <QMenu>
 
 #include <optional>
-#include <utility>
 
 namespace etcdscope {
 

@@ -50,6 +50,7 @@ QString keepAround(const QString &name, QList<qsizetype> positions, qsizetype co
 
 QString listedName(const QByteArray &key)
 {
+    // A character has at most four bytes, so these ends have all that is shown.
     const QString name = printable(key.size() <= 2'000 ? key : key.first(1'400) + key.last(600));
     return name.size() <= 400 ? name : name.left(300) + QChar(u'…') + name.right(99);
 }

@@ -25,7 +25,6 @@
 #include <QTabBar>
 #include <QToolButton>
 
-#include <algorithm>
 #include <array>
 #include <tuple>
 #include <utility>
