@@ -20,9 +20,10 @@ etcdscope_sanitized_sources(apps appanalysis appchanges appdefinition appexpress
                             definitionparser)
 etcdscope_sanitized_sources(base crc32c diagnosticlog envelope error filepaths fileaccess owneronly printable steadytime threadclock
                             jsonparser utf8 wholefile)
-# For GCC; see core/base/CMakeLists.txt.
-set_source_files_properties("${CORE}/base/jsonparser.cpp" PROPERTIES COMPILE_OPTIONS -fexceptions
-                                                                     COMPILE_DEFINITIONS BOOST_NO_EXCEPTIONS)
+# Exceptions are for GCC; see core/base/CMakeLists.txt. Clang then refuses the precompiled headers.
+set_source_files_properties(
+  "${CORE}/base/jsonparser.cpp" PROPERTIES SKIP_PRECOMPILE_HEADERS ON COMPILE_OPTIONS -fexceptions
+                                           COMPILE_DEFINITIONS BOOST_NO_EXCEPTIONS)
 etcdscope_sanitized_sources(cluster metrics metricseries)
 etcdscope_sanitized_sources(commands quoting txnsource)
 etcdscope_sanitized_sources(
