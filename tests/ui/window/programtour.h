@@ -7,6 +7,7 @@
 #include "tests/support/etcdserver.h"
 #include "tests/support/idle.h"
 #include "tests/support/plantedobjects.h"
+#include "tests/support/waiting.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/keyeditor/external/editorcommand.h"
@@ -392,8 +393,9 @@ protected:
                 continue;
             m_opened += id;
             one->trigger();
+            // A second read can follow the first. QTRY_VERIFY asks again after its wait, and would then fail.
             if (id == "keys.history" || id == "keys.allHistory" || id == "keys.travel")
-                QTRY_VERIFY2_WITH_TIMEOUT(!isReading(), id.constData(), 30'000);
+                QVERIFY2(soon([this] { return !isReading(); }), id.constData());
             if (id == "keys.history") // the values are read after the list
                 QVERIFY(waitFor("historyCopy"));
             if (id == "session.signIn") // the dialog opens once the keychain has answered

@@ -159,8 +159,8 @@ private:
 
     [[nodiscard]] bool saveSnapshot(int member, const QString &path) const
     {
-        if (!w->says("findingStep", "Save Snapshot") || !w->click("findingStep") ||
-            !w->has("snapshotOfMember"))
+        if (!(w->says("findingStep", "Save Snapshot") && w->click("findingStep") &&
+              w->has("snapshotOfMember")))
             return false;
         for (QPushButton *button : w->part("snapshotSource")->findChildren<QPushButton *>()) {
             if (button->text().toUtf8() == nameOf(member))
