@@ -13,7 +13,6 @@
 #include <QUuid>
 
 #include <algorithm>
-#include <memory>
 #include <optional>
 #include <utility>
 

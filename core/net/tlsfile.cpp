@@ -17,8 +17,6 @@
 #include <openssl/pkcs7.h>
 #include <openssl/x509.h>
 
-#include <utility>
-
 namespace etcdscope {
 
 namespace {

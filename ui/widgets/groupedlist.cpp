@@ -294,11 +294,14 @@ void GroupedList::keyPressEvent(QKeyEvent *event)
 {
     if (!m_copiedText || !event->matches(QKeySequence::Copy))
         return QTreeView::keyPressEvent(event);
-    QStringList lines;
-    for (const QByteArray &id : selectedIds())
-        lines += m_copiedText(id);
-    if (!lines.isEmpty())
-        copyShownText(lines.join(u'\n'));
+    m_copying.start([this, ids = selectedIds(), lines = QStringList()]() mutable {
+        if (ids.isEmpty())
+            return false;
+        lines += m_copiedText(ids.takeFirst());
+        if (ids.isEmpty())
+            copyShownText(lines.join(u'\n'));
+        return true;
+    });
 }
 
 void GroupedList::drawRow(QPainter *painter, const QStyleOptionViewItem &option,

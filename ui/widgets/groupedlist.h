@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/slicer.h"
 #include "ui/widgets/groupedlistmodel.h"
 
 #include <QByteArrayList>
@@ -96,6 +97,7 @@ private:
     HeaderSort *m_sort = nullptr; // null if the order is fixed
     QList<QAction *> m_menuActions;
     std::function<QString(const QByteArray &id)> m_copiedText;
+    Slicer m_copying;                // the text of thousands of rows takes too long for one turn
     QByteArrayList m_savedSelection; // during a refill
 };
 

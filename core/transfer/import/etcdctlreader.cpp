@@ -2,7 +2,6 @@
 #include "core/transfer/import/jsonkeyreader.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace etcdscope {
 

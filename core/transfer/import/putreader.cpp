@@ -7,7 +7,6 @@
 #include <QRegularExpression>
 
 #include <array>
-#include <utility>
 
 namespace etcdscope {
 

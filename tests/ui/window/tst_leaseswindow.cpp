@@ -109,7 +109,9 @@ private slots:
         ETCDSCOPE_SOON(w->lists("leasesList", "/copied/b"));
         QVERIFY(w->select("leasesList", "/copied/a"));
         QTest::keyClick(w->part("leasesList"), Qt::Key_Down, Qt::ShiftModifier);
+        QGuiApplication::clipboard()->clear();
         QTest::keySequence(w->part("leasesList"), QKeySequence::Copy);
+        ETCDSCOPE_SOON(!QGuiApplication::clipboard()->text().isEmpty());
         QStringList rows = QGuiApplication::clipboard()->text().split(u'\n');
         for (QString &row : rows)
             row = row.section(u'\t', 0, 1);
