@@ -26500,8 +26500,8 @@ Nicht verfügbar: %2</translation>
         <translation>Leases</translation>
     </message>
     <message>
-        <source>No lease selected</source>
-        <translation>Keine Lease ausgewählt</translation>
+        <source>No single lease selected</source>
+        <translation>Keine einzelne Lease ausgewählt</translation>
     </message>
     <message>
         <source>The lease %1 is no longer kept alive.</source>

@@ -26265,8 +26265,8 @@ Not available: %2</source>
         <translation>租约</translation>
     </message>
     <message>
-        <source>No lease selected</source>
-        <translation>未选择租约</translation>
+        <source>No single lease selected</source>
+        <translation>未选择单个租约</translation>
     </message>
     <message>
         <source>The lease %1 is no longer kept alive.</source>

@@ -56,7 +56,7 @@ LeasesWorkspace::LeasesWorkspace(Session &session, ActionRegistry &registry, QWi
     : ListWorkspace({.id = "leases",
                      .title = tr("Leases"),
                      .filter = tr("Filter by key or lease ID"),
-                     .unchosen = tr("No lease selected"),
+                     .unchosen = tr("No single lease selected"),
                      .unchosenText = tr("Select a lease to see its keys and TTL."),
                      .columns = columnsOf(*session.firstLink()->leases())},
                     session, registry, parent)
