@@ -27,11 +27,12 @@ function(etcdscope_tests room)
   etcdscope_compile_together(test_${room})
 endfunction()
 
-# etcdscope_test_classes(room CLASSES name ... LABELS ... [TIMEOUT s])
+# etcdscope_test_classes(room CLASSES name ... LABELS ... [TIMEOUT s] [PARTS n])
 #
 # Adds tst_<name>.cpp to test_<room>, and a ctest entry of its own for each. Exit code 77 counts as skipped.
+# With PARTS, the functions of a long class are divided among the entries tst_<name>_1 to tst_<name>_<n>.
 function(etcdscope_test_classes room)
-  cmake_parse_arguments(TEST "" "TIMEOUT" "CLASSES;LABELS" ${ARGN})
+  cmake_parse_arguments(TEST "" "TIMEOUT;PARTS" "CLASSES;LABELS" ${ARGN})
   if(NOT TEST_TIMEOUT)
     set(TEST_TIMEOUT 600)
   endif()
@@ -43,9 +44,19 @@ function(etcdscope_test_classes room)
   endif()
   foreach(class ${TEST_CLASSES})
     target_sources(test_${room} PRIVATE tst_${class}.cpp)
-    add_test(NAME tst_${class} COMMAND test_${room} tst_${class})
-    set_tests_properties(tst_${class} PROPERTIES TIMEOUT ${TEST_TIMEOUT} SKIP_RETURN_CODE 77 LABELS "${TEST_LABELS}"
-                                                 ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LANGUAGE=en")
+    set(entries)
+    if(TEST_PARTS)
+      foreach(part RANGE 1 ${TEST_PARTS})
+        list(APPEND entries tst_${class}_${part})
+        add_test(NAME tst_${class}_${part} COMMAND "${CMAKE_SOURCE_DIR}/tests/schedule/part" ${part} ${TEST_PARTS}
+                                                   $<TARGET_FILE:test_${room}> tst_${class})
+      endforeach()
+    else()
+      set(entries tst_${class})
+      add_test(NAME tst_${class} COMMAND test_${room} tst_${class})
+    endif()
+    set_tests_properties(${entries} PROPERTIES TIMEOUT ${TEST_TIMEOUT} SKIP_RETURN_CODE 77 LABELS "${TEST_LABELS}"
+                                               ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LANGUAGE=en")
   endforeach()
 endfunction()
 

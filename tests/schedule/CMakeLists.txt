@@ -11,3 +11,4 @@ endwhile()
 file(CONFIGURE OUTPUT alltests.cmake CONTENT "set(allTests ${allTests})\n")
 set_property(DIRECTORY PROPERTY TEST_INCLUDE_FILES "${CMAKE_CURRENT_BINARY_DIR}/alltests.cmake"
                                 "${CMAKE_CURRENT_SOURCE_DIR}/schedule.cmake")
+set_property(DIRECTORY "${CMAKE_SOURCE_DIR}/tests" PROPERTY TEST_INCLUDE_FILES "${CMAKE_CURRENT_SOURCE_DIR}/gate.cmake")

@@ -1,5 +1,6 @@
 # Many tests mostly wait for a server, and others keep a core busy. So ./dev test gives ctest several job slots per
 # core, and each test takes as many as it was measured to use. Long tests start first. `allTests` is set by the caller.
+# The slots are only an upper limit. On a slower or busier machine, the script `gate` holds tests back.
 set(slotsPerCore "$ENV{ETCDSCOPE_SLOTS_PER_CORE}")
 if(NOT slotsPerCore)
   return()

@@ -114,6 +114,8 @@ def read_tests(build: Path, tree: Tree) -> list[Test]:
             continue
         for name, command in re.findall(r"^\s*add_test\(\W*(\w+)\S* (.*)\)$", text, re.MULTILINE):
             program, *arguments = [word.rpartition("/")[2] for word in re.findall(r'"([^"]*)"', command)]
+            if program == "part":
+                program, *arguments = arguments[2:]
             source, executable = f"{folder}/{program}", ""
             if source not in tree.paths:
                 executable = source

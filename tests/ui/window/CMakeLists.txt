@@ -112,7 +112,8 @@ etcdscope_test_classes(ui_window CLASSES editoractions frame LABELS ui integrati
 etcdscope_test_classes(ui_window CLASSES charts leaderkeys LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES charsetswindow savedwatches viewerswindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES valuesinlists LABELS ui integration)
-etcdscope_test_classes(ui_window CLASSES firstrow quotawindow LABELS ui integration)
+etcdscope_test_classes(ui_window CLASSES firstrow LABELS ui integration)
+etcdscope_test_classes(ui_window CLASSES quotawindow LABELS ui integration PARTS 2)
 etcdscope_test_classes(ui_window CLASSES jumpwindow pastewindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES linksocket menus palettewindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES cutlink everypage LABELS ui integration)
@@ -123,7 +124,8 @@ etcdscope_test_classes(ui_window CLASSES notrace LABELS ui integration)
 # It is one function, which Qt Test would end after five minutes on a busy machine.
 set_property(TEST tst_notrace APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=600000)
 etcdscope_test_classes(ui_window CLASSES snapshotwindow LABELS ui integration)
-etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow folderhistory watchwindow transactionwindow stagewindow undowindow exportwindow copywindow LABELS ui integration)
+etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow folderhistory watchwindow transactionwindow stagewindow undowindow exportwindow LABELS ui integration)
+etcdscope_test_classes(ui_window CLASSES copywindow LABELS ui integration PARTS 3)
 etcdscope_test_classes(ui_window CLASSES clusteralerts clusterupkeep jobswindow keptwork kubernetesguard leasedifferences unlistedleases unsavededits
                        LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES copiedcommands copysources querytransfer releaseflags stayingcurrent storedfiles
