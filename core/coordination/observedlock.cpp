@@ -13,6 +13,22 @@ LockClaim *ObservedLock::claim() const
     return found == claims.end() ? nullptr : *found;
 }
 
+ContenderRemoval ObservedLock::removalOf(const Contender &contender) const
+{
+    const bool isOurs = board->claimOf(contender) || givenUp.contains(contender.key + contender.token);
+    if (isOurs || (recipe() != LockRecipe::Etcd && recipe() != LockRecipe::SingleKey))
+        return ContenderRemoval::DeleteKey;
+    if (contender.key != queue.front().contender.key)
+        return ContenderRemoval::WaiterWouldNotNotice;
+    const auto waitsWithSameLease = [&contender](const LockQueue &other) {
+        return other.contenders.size() > 1 &&
+               std::ranges::count(other.contenders.begin() + 1, other.contenders.end(), contender.lease,
+                                  &Contender::lease) > 0;
+    };
+    return std::ranges::any_of(board->queues(), waitsWithSameLease) ? ContenderRemoval::LeaseWaitsElsewhere
+                                                                    : ContenderRemoval::RevokeLease;
+}
+
 void ObservedLock::update(const std::vector<Contender> &contenders, qint64 now,
                           const std::function<bool(const Contender &)> &isOld)
 {

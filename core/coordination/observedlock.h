@@ -21,6 +21,17 @@ struct LockTurn
     bool hasExpired = false;     ///< it has left, and is known not to have let go by itself
 };
 
+/// How to take a contender out of its queue so that its client notices.
+enum class ContenderRemoval {
+    DeleteKey,
+    /// Delete the key, and then revoke its lease. The client renews the lease, and does not look at the key.
+    RevokeLease,
+    /// Not possible. A waiter of LockRecipe::Etcd only waits until the keys before its own are gone. Without
+    /// its key or its lease, it would then be told that it has won, and so would the waiter behind it.
+    WaiterWouldNotNotice,
+    LeaseWaitsElsewhere, ///< not possible, because revoking the lease would also remove such a waiter
+};
+
 /// A lock or an election, with what the session has seen of it. A holder that comes and goes between two
 /// readings is not seen.
 struct ObservedLock
@@ -40,6 +51,8 @@ struct ObservedLock
     [[nodiscard]] QByteArray place() const { return board->locks().place(name); }
     /// This session's first claim on the lock, or null.
     [[nodiscard]] LockClaim *claim() const;
+    /// `contender` is in `queue`.
+    [[nodiscard]] ContenderRemoval removalOf(const Contender &contender) const;
     /// Takes the queue as it is `now`. `isOld` says whether a contender may be older than the observation.
     void update(const std::vector<Contender> &contenders, qint64 now,
                 const std::function<bool(const Contender &)> &isOld);

@@ -31,6 +31,7 @@ private slots:
     void waitingRenewsItsOwnTimeToLive();
     void withoutRenewingItEnds();
     void aBrokenLockIsLost();
+    void aRemovedPythonWaiterNotices();
     void breakingComparesWithWhatWasSeen();
     void oneHolderAtATime();
     void patienceEnds();
@@ -179,6 +180,23 @@ void TestV2Locks::aBrokenLockIsLost()
     QVERIFY(other.wait(other.locks.remove(other.queue(m_name)[1])));
     TRY_STATE(third, ClaimState::Lost);
     QCOMPARE(next->state(), ClaimState::Held);
+}
+
+void TestV2Locks::aRemovedPythonWaiterNotices()
+{
+    NEEDS_PYTHON();
+    const auto holder = m_we->locks.acquire(m_name, lasting(60));
+    TRY_STATE(holder, ClaimState::Held);
+    PythonLock second(m_server.port(), m_name);
+    second.startAcquiring(true, 60);
+    QTRY_COMPARE_WITH_TIMEOUT(m_we->queue(m_name).size(), size_t(2), longTime);
+    PythonLock third(m_server.port(), m_name);
+    third.startAcquiring(true, 60);
+    QTRY_COMPARE_WITH_TIMEOUT(m_we->queue(m_name).size(), size_t(3), longTime);
+    QVERIFY(m_we->wait(m_we->locks.remove(m_we->queue(m_name)[1])));
+    holder->release();
+    QVERIFY(!third.acquired().isEmpty());
+    QVERIFY(second.acquired().isEmpty() && !second.holds());
 }
 
 void TestV2Locks::breakingComparesWithWhatWasSeen()

@@ -17,6 +17,7 @@ etcdscope_room(
   base
   store
   keys
+  preferences
   edit
   coordination
   session

@@ -3,10 +3,16 @@
 
 #include "core/base/chained.h"
 #include "core/coordination/lockboard.h"
+#include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/removal.h"
+#include "core/preferences/preferences.h"
+#include "core/session/link.h"
+#include "ui/leases/leasekeytable.h"
+#include "ui/leases/leasetext.h"
 #include "ui/text/keytext.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/groupedlist.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
@@ -17,14 +23,17 @@
 #include <QPushButton>
 #include <QStringList>
 
+#include <algorithm>
+
 namespace etcdscope {
 
-BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Contender &contender,
-                       const LeaseBoard *leases)
+BreakSheet::BreakSheet(WriteTarget &target, Link &link, const ObservedLock &lock, const Contender &contender)
     : Sheet(target, QStringLiteral("break"), Kind::Question)
+    , m_confirmation(new ConfirmationField(target, QStringLiteral("break"), this))
 {
     setObjectName(QStringLiteral("breakSheet"));
-    const LockText text(lock, leases);
+    const LockText text(lock, link.leaseBoard());
+    const bool revokes = lock.removalOf(contender) == ContenderRemoval::RevokeLease;
     const bool isHolder = lock.queue.front().contender.key == contender.key;
     QString question = isHolder ? tr("Break the lock “%1” that %2 holds in %3?")
                                 : tr("Remove %2 from the queue for the lock “%1” in %3?");
@@ -40,6 +49,9 @@ BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Cont
         lines +=
             tr("The leader is not stopped, and what happens next depends on the application. Patroni holds a "
                "new election, which can end in a failover. For a planned change, use patronictl switchover.");
+    else if (revokes)
+        lines += tr("It also revokes the client's lease. The client notices that at its next renewal at the "
+                    "earliest, and may keep working. If it is still running, stop it first.");
     else if (lock.isElection)
         lines += isHolder ? tr("The leader is not notified and may continue as if it were still the leader.")
                           : tr("The leader stays the same. The client is not notified and may keep waiting.");
@@ -53,7 +65,9 @@ BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Cont
     facts->setText(lines.join(u'\n'));
     add(facts);
 
-    if (contender.lease != 0) {
+    if (revokes) {
+        addLeaseKeys(link, contender);
+    } else if (contender.lease != 0) {
         auto *const other = new NoteLine(Glyph::Information, QStringLiteral("breakRevoke"), this);
         other->setText(tr("A client notices sooner if you revoke its lease. That also deletes all other keys "
                           "of the lease."),
@@ -61,13 +75,60 @@ BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Cont
         connect(other, &NoteLine::linkClicked, this, &BreakSheet::revocationRequested);
         add(other);
     }
-    auto *const confirmation = new ConfirmationField(target, QStringLiteral("break"), this);
-    add(confirmation);
-    confirmation->ask(1, {});
+    add(m_confirmation);
+    m_confirmation->ask(1, {});
     confirmButton().setText(isHolder && !lock.isElection ? tr("Break") : tr("Remove"));
     setButtonRole(confirmButton(), ButtonRole::Danger);
     setFirstFocus(*this, &backButton());
     check();
+}
+
+void BreakSheet::addLeaseKeys(Link &link, const Contender &contender)
+{
+    m_objection = tr("Loading attached keys…");
+    m_leaseFacts = makeSentences(QStringLiteral("breakLeaseFacts"), this);
+    m_leaseFacts->setText(m_objection);
+    m_otherKeys = new LeaseKeyTable(QStringLiteral("breakKeys"), this);
+    m_otherKeys->setDoomed();
+    m_otherKeys->setFormats(link.keys().preferences().rules());
+    addProblemList(QStringLiteral("break"));
+    add(m_leaseFacts);
+    add(m_otherKeys);
+    m_otherKeys->hide();
+
+    m_reading = readContents(*link.leases(), link.keys().store(), contender.lease);
+    m_reading.then(this, [this, &link, key = contender.key](const Result<LeaseContents> &lease) {
+        if (lease) {
+            m_objection.clear();
+            m_lease = *lease;
+            showOtherKeys(link.keys(), key);
+        } else {
+            m_objection =
+                tr("The keys of its lease could not be read. %1").arg(LeaseText::error(lease.error()));
+            m_leaseFacts->setText(m_objection);
+        }
+        check();
+    });
+}
+
+void BreakSheet::showOtherKeys(KeySpace &keys, const QByteArray &lockKey)
+{
+    std::erase(m_lease.keys, lockKey);
+    std::erase_if(m_lease.entries, [&lockKey](const Entry &entry) { return entry.key == lockKey; });
+    const int count = int(m_lease.keys.size());
+    if (count == 0)
+        return m_leaseFacts->setText(tr("The lease has no other keys."));
+    m_leaseFacts->setText(tr("Revoking the lease also deletes %Ln other key(s):", nullptr, count));
+    m_otherKeys->setContents(m_lease);
+    m_otherKeys->list().fitToRows();
+    m_otherKeys->show();
+    m_confirmation->ask(count + 1, {});
+    std::vector<KeyRange> ranges;
+    std::ranges::transform(m_lease.keys, std::back_inserter(ranges), &KeyRange::single);
+    checkApps(keys, AppCheck::ofRemoval(KeyRanges(std::move(ranges))), [this, count] {
+        confirmButton().setText(hasProblems() ? tr("Revoke Anyway")
+                                              : tr("Revoke and Delete %Ln Key(s)", nullptr, count + 1));
+    });
 }
 
 Call<Position> breakLock(LockBoard &board, KeySpace &keys, const Contender &contender)

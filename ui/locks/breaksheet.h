@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/coordination/leasecontents.h"
 #include "ui/locks/locktext.h"
 #include "ui/workspace/sheet.h"
 
 namespace etcdscope {
 
 class KeySpace;
+class LeaseKeyTable;
+class Link;
 class LockBoard;
 
 /// Asks the user whether to remove another client from a queue, and explains what that means. In production
@@ -17,17 +20,30 @@ class BreakSheet final : public Sheet
     Q_DISABLE_COPY_MOVE(BreakSheet)
 
 public:
-    /// `contender` is in the queue of `lock`. `leases` may be null.
-    BreakSheet(WriteTarget &target, const ObservedLock &lock, const Contender &contender,
-               const LeaseBoard *leases);
+    /// `contender` is in the queue of `lock`. `link` is borrowed.
+    BreakSheet(WriteTarget &target, Link &link, const ObservedLock &lock, const Contender &contender);
 
 signals:
-    void confirmed();
+    /// `lease` is the lease to revoke, with the keys that the user has seen. If there is none, its id is 0.
+    void confirmed(const etcdscope::LeaseContents &lease);
     /// The user would rather revoke the contender's lease.
     void revocationRequested();
 
 protected:
-    void confirm() override { emit confirmed(); }
+    void confirm() override { emit confirmed(m_lease); }
+    [[nodiscard]] QString objection() const override { return m_objection; }
+
+private:
+    /// Adds the other keys that revoking the contender's lease deletes, and reads them.
+    void addLeaseKeys(Link &link, const Contender &contender);
+    void showOtherKeys(KeySpace &keys, const QByteArray &lockKey);
+
+    ConfirmationField *m_confirmation;
+    QLabel *m_leaseFacts = nullptr;
+    LeaseKeyTable *m_otherKeys = nullptr;
+    LeaseContents m_lease;
+    QString m_objection;
+    Call<LeaseContents> m_reading;
 };
 
 /// Calls LockBoard::remove(), and notes the deleted key in the journal of `keys`.

@@ -147,9 +147,9 @@ void LockPage::refresh()
     m_queue->setGroups({{.rows = idsOf(lock.queue)}, former});
 
     const LockClaim *const claim = lock.claim();
-    const bool isWritable = lock.recipe() != LockRecipe::Kubernetes;
     m_join->setVisible(canJoin(lock.recipe()) && !claim);
-    const bool removes = isWritable && current() && !lock.board->claimOf(*current());
+    const bool removes = current() && !lock.board->claimOf(*current()) &&
+                         LockText(lock, m_leases).whyNotRemovable(*current()).isEmpty();
     // A narrow page has room for three buttons. The menu has all actions.
     m_renew->setVisible(claim && !removes);
     m_proclaim->setVisible(claim && !removes && lock.isElection && lock.recipe() == LockRecipe::Etcd);
@@ -174,6 +174,8 @@ void LockPage::showNotes(const ObservedLock &lock)
 
     if (lock.recipe() == LockRecipe::Kubernetes)
         m_advice->setText(tr("This object is managed by Kubernetes and is read-only here."));
+    else if (contender && !text.whyNotRemovable(*contender).isEmpty())
+        m_advice->setText(text.whyNotRemovable(*contender));
     else if (isLeaderKey(lock.recipe()))
         m_advice->setText(tr("This key names a leader and expires unless renewed. Patroni uses such keys, "
                              "but etcd does not record which application wrote it."));

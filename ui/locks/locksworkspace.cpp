@@ -365,10 +365,7 @@ void LocksWorkspace::updateActions()
                                    unless(isHeld && lock->isElection && lock->recipe() == LockRecipe::Etcd,
                                           tr("Only the leader of a v3 election can proclaim a value.")));
     ActionRegistry::setUnavailable(
-        m_actions.remove, !contender ? nobody
-                          : contender->isForeign
-                              ? tr("This key does not belong to a lock client. Use Show Key to inspect it.")
-                              : managed);
+        m_actions.remove, contender ? LockText(*lock, m_leases).whyNotRemovable(*contender) : nobody);
     ActionRegistry::setUnavailable(m_actions.copyCompare,
                                    unless(!lock->queue.empty() && lock->queue.front().contender.lease != 0,
                                           tr("This needs a lock that is held with a lease.")));
@@ -464,17 +461,39 @@ void LocksWorkspace::askToBreak()
 {
     const Contender contender = *m_page->current();
     LockBoard *const board = current()->board;
-    auto *const sheet = new BreakSheet(target(), *current(), contender, m_leases);
-    connect(sheet, &BreakSheet::confirmed, board, [this, board, link = linkOf(list().current()), contender] {
-        sheets().closeSheet();
+    Link *const link = linkOf(list().current());
+    auto *const sheet = new BreakSheet(target(), *link, *current(), contender);
+    connect(sheet, &BreakSheet::confirmed, board, [this, board, link, contender](const LeaseContents &lease) {
+        // Only the deletion can check that the contender still has its place, so it comes first.
         letFinish(breakLock(*board, link->keys(), contender), this,
-                  [this, contender](const Result<Position> &result) { sayBroken(result, contender.key); });
+                  [this, link, contender, lease](const Result<Position> &result) {
+                      if (result && lease.id != 0)
+                          revokeLeaseOfBrokenLock(*link, lease, contender.key);
+                      else
+                          sayBroken(result, contender.key);
+                  });
+        sheets().closeSheet();
     });
     connect(sheet, &BreakSheet::revocationRequested, this,
-            [this, link = linkOf(list().current()), contender] {
-                askToRevoke(*this, sheets(), target(), *link, contender.lease);
-            });
+            [this, link, contender] { askToRevoke(*this, sheets(), target(), *link, contender.lease); });
     sheets().present(sheet);
+}
+
+void LocksWorkspace::revokeLeaseOfBrokenLock(Link &link, const LeaseContents &lease, const QByteArray &key)
+{
+    const auto report = [this, &link, id = lease.id, key](const Result<qint64> &revoked) {
+        if (revoked || revoked.error().kind == ErrorKind::NotFound)
+            return emit messageRequested(tr("Deleted %1 and revoked its lease.").arg(shortName(key)));
+        MessageBar &message = sheets().message();
+        message.showMessage(Severity::Critical,
+                            tr("%1 was deleted, but its client may not notice until you revoke its lease.")
+                                .arg(shortName(key)),
+                            revoked.error().toString());
+        connect(message.addButton(tr("Revoke Lease…"), QStringLiteral("lockRevokeAgain")),
+                &QPushButton::clicked, this,
+                [this, &link, id] { askToRevoke(*this, sheets(), target(), link, id); });
+    };
+    letFinish(revokeAsSeen(*link.leaseBoard(), link.keys(), lease), this, report);
 }
 
 void LocksWorkspace::sayBroken(const Result<Position> &result, const QByteArray &key)

@@ -17,6 +17,7 @@ namespace etcdscope {
 class Link;
 class NetworkAccess;
 class PrefixRow;
+struct LeaseContents;
 
 /// The locks and elections of all links of a session, in one list. It reads nothing until it is shown. The id
 /// of a row is LockObserver::idOf().
@@ -63,6 +64,7 @@ private:
     void askToAcquire(bool isElection, const ObservedLock *lock);
     void askToProclaim();
     void askToBreak();
+    void revokeLeaseOfBrokenLock(Link &link, const LeaseContents &lease, const QByteArray &key);
     void sayBroken(const Result<Position> &result, const QByteArray &key);
     void sayEnded(const ObservedLock &lock, const LockClaim &claim);
 

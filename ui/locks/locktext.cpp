@@ -230,6 +230,29 @@ QString LockText::outlook() const
     return {};
 }
 
+QString LockText::whyNotRemovable(const Contender &contender) const
+{
+    if (m_lock.recipe() == LockRecipe::Kubernetes)
+        return tr("Kubernetes manages this object.");
+    if (contender.isForeign)
+        return tr("This key does not belong to a lock client. Use Show Key to inspect it.");
+    switch (m_lock.removalOf(contender)) {
+    case ContenderRemoval::DeleteKey:
+    case ContenderRemoval::RevokeLease:
+        break;
+    case ContenderRemoval::WaiterWouldNotNotice:
+        return m_lock.isElection
+                   ? tr("This candidate would not notice its removal, and could become a second "
+                        "leader. Stop its process instead.")
+                   : tr("This client would not notice its removal, and could become a second "
+                        "holder. Stop its process instead.");
+    case ContenderRemoval::LeaseWaitsElsewhere:
+        return tr("This client also waits in another queue, where it would not notice the end of its lease. "
+                  "Stop its process instead.");
+    }
+    return {};
+}
+
 QString LockText::claim(const LockClaim &claim) const
 {
     const bool isLock = !m_lock.isElection;

@@ -47,6 +47,8 @@ public:
     [[nodiscard]] QString summary() const;
     /// What happens if the holder dies; empty if that is of no concern.
     [[nodiscard]] QString outlook() const;
+    /// Why the contender cannot be taken out of the queue, and what to do instead. Empty if it can.
+    [[nodiscard]] QString whyNotRemovable(const Contender &contender) const;
 
     /// The state of an active claim, and the end of one, in sentences.
     [[nodiscard]] QString claim(const LockClaim &claim) const;

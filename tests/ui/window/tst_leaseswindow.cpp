@@ -24,7 +24,9 @@
 #include <QTest>
 #include <QTime>
 
+#include <array>
 #include <memory>
+#include <optional>
 #include <vector>
 
 using namespace etcdscope;
@@ -227,15 +229,81 @@ private slots:
                 w->select("locksList", "1 waiting"));
         ETCDSCOPE_SOON(w->says("lockClaims", "is waiting"));
         QVERIFY(w->trigger("locks.break"));
-        QVERIFY(w->says("breakFacts", "not notified") && w->says("breakFacts", "Next in queue: this window"));
-        QVERIFY(w->click("breakRevokeLink") && w->select("revokeKeys", "/agents/agent-3") &&
-                w->click("revokeConfirm"));
-        ETCDSCOPE_SOON(w->says("lockClaims", "holds the lock"));
+        QVERIFY(w->says("breakFacts", "revokes") && w->says("breakFacts", "Next in queue: this window"));
+        QVERIFY(w->select("breakKeys", "/agents/agent-3") && w->confirm("break"));
+        ETCDSCOPE_SOON(w->says("lockClaims", "holds the lock") && leaseOf("/agents/agent-3") == -1);
         QVERIFY(m_server.etcdctl({"txn"}, fenced).startsWith("FAILURE"));
 
         w->view->session().setReadOnly(true);
         QVERIFY(w->click("locks.releaseButton"));
         ETCDSCOPE_SOON(w->says("lockFacts", "Not held"));
+    }
+
+    void aWaiterThatWouldNotNoticeStaysInTheQueue_data()
+    {
+        QTest::addColumn<QByteArray>("command");
+        QTest::newRow("election") << "elect /job candidate"_ba;
+        QTest::newRow("lock") << "lock /job"_ba;
+    }
+    void aWaiterThatWouldNotNoticeStaysInTheQueue()
+    {
+        QFETCH(const QByteArray, command);
+        std::array<std::optional<OtherClient>, 3> clients;
+        for (size_t i = 0; i < clients.size(); ++i) {
+            clients[i].emplace(m_server, command);
+            ETCDSCOPE_SOON(
+                size_t(m_server.etcdctl({"get", "--prefix", "--keys-only", "/job/"}).count("/job/")) > i);
+        }
+        QVERIFY(w->trigger("view.locks") && w->select("locksList", "/job") && w->lists("lockQueue", "3|"));
+        QVERIFY(w->select("lockQueue", "waiting since") && w->says("lockAdvice", "Stop its process"));
+        QVERIFY(!w->view->findChild<QAction *>(u"locks.break"_s)->isEnabled() &&
+                !w->part("locks.breakButton"));
+
+        clients[0]->send(SIGINT);
+        QVERIFY(clients[1]->says("/job/"));
+        QCOMPARE(clients[2]->output(), "");
+    }
+
+    void aRemovedHolderNotices_data()
+    {
+        QTest::addColumn<QByteArray>("command");
+        QTest::newRow("election") << "elect /job candidate"_ba;
+        QTest::newRow("lock") << "lock --ttl=10 /job"_ba;
+    }
+    void aRemovedHolderNotices()
+    {
+        QFETCH(const QByteArray, command);
+        OtherClient holder(m_server, command);
+        QVERIFY(holder.says("/job/"));
+        QVERIFY(w->trigger("view.locks") && w->select("locksList", "/job") && w->trigger("locks.break"));
+        QVERIFY(w->says("breakLeaseFacts", "no other keys") && w->confirm("break"));
+        // A candidate of etcdctl renews its lease every 20 seconds.
+        QTRY_VERIFY_WITH_TIMEOUT(holder.output().contains("session expired"), 90'000);
+    }
+
+    void breakingALockRevokesNoKeyThatWasNotShown()
+    {
+        const QByteArray lease = holdLock("/job");
+        QVERIFY(w->trigger("locks.break") && w->says("breakLeaseFacts", "no other keys"));
+        m_server.etcdctl({"put", "--lease=" + lease, "/late", "1"});
+        QVERIFY(w->confirm("break") && w->click("lockRevokeAgain") && w->select("revokeKeys", "/late"));
+        QVERIFY(leaseOf("/late") > 0);
+    }
+
+    void aLeaseThatWaitsIsNotRevoked()
+    {
+        const QByteArray lease = holdLock("/job");
+        QVERIFY(w->trigger("locks.break") && w->says("breakLeaseFacts", "no other keys"));
+        m_server.etcdctl({"del", "/job/" + lease}); // the holder releases the lock, and waits for it again
+        const QByteArray next = QByteArray::number(leaseWithKeys(m_server, 600, {}), 16);
+        for (const QByteArray &id : {next, lease})
+            m_server.etcdctl({"put", "--lease=" + id, "/job/" + id, ""});
+        QVERIFY(w->confirm("break") && w->has("lockBreakAgain"));
+        QVERIFY(leaseOf("/job/" + lease) > 0);
+
+        m_server.etcdctl({"put", "--lease=" + lease, "/other/" + lease, ""});
+        QVERIFY(w->select("locksList", "/other") && w->says("lockAdvice", "also waits in another queue"));
+        QVERIFY(!w->view->findChild<QAction *>(u"locks.break"_s)->isEnabled());
     }
 
     void hiddenKeysDoNotTakeTheKeyboard()
@@ -390,6 +458,13 @@ private:
         w.reset();
         w = std::make_unique<DrivenWindow>(std::vector{keysWorkspace(), leasesWorkspace(), locksWorkspace()},
                                            settings);
+    }
+    /// Writes the key of a holder, and selects its lock. Returns the lease in hexadecimal.
+    QByteArray holdLock(const QByteArray &name)
+    {
+        QByteArray lease = QByteArray::number(leaseWithKeys(m_server, 600, {}), 16);
+        m_server.etcdctl({"put", "--lease=" + lease, name + '/' + lease, ""});
+        return w->trigger("view.locks") && w->select("locksList", name) ? lease : QByteArray();
     }
     void goTo(const QByteArray &key) { w->view->findChild<KeysWorkspace *>()->goToKey(key); }
     [[nodiscard]] qint64 leaseOf(const QByteArray &key) const { return fieldOfKey(m_server, key, "Lease"); }
