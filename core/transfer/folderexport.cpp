@@ -57,7 +57,9 @@ void FolderExport::passPartToWriter(const SharedPart &part)
             return writer->compare(part.get(), *isStopped);
         if (part)
             return writer->write(*part, *isStopped);
-        return step == Step::WriteAndDelete ? writer->deleteUnmatched(*isStopped) : std::nullopt;
+        const FolderWriter::Failure failure =
+            step == Step::WriteAndDelete ? writer->deleteUnmatched(*isStopped) : std::nullopt;
+        return failure ? failure : writer->flush(*isStopped);
     };
     m_isWorking = true;
     m_working = onWorker(this, work,

@@ -174,4 +174,23 @@ FolderWriter::Failure FolderWriter::deleteUnmatched(const std::atomic<bool> &isS
     return std::nullopt;
 }
 
+FolderWriter::Failure FolderWriter::flush(const std::atomic<bool> &isStopped) const
+{
+    QByteArrayList changed = m_plan.unmatched.first(m_plan.deleted);
+    for (const Target &target : m_targets) {
+        changed += target.path;
+        if (isHashedName(target.path))
+            changed += nameFileOf(target.path);
+    }
+    QSet<QByteArray> folders; // they have the names of new and deleted files
+    for (const QByteArray &path : std::as_const(changed)) {
+        for (qsizetype end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1))
+            folders.insert(path.left(end));
+    }
+    const Result<void> flushed = m_folder.flush(changed + folders.values(), isStopped);
+    if (!flushed)
+        return TransferFailure{TransferFailure::Cause::File, flushed.error()};
+    return std::nullopt;
+}
+
 } // namespace etcdscope

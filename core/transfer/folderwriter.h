@@ -62,12 +62,14 @@ public:
 
     void forbidDeleting() { m_plan.mayDelete = false; }
 
-    // compare(), write() and deleteUnmatched() return early once `isStopped` is set. Call compare() with a
+    // The next four functions return early once `isStopped` is set. Call compare() with a
     // null part after the last keys. The file of a key in SourcePart::leftOut is neither written nor deleted.
 
     [[nodiscard]] Failure compare(const SourcePart *part, const std::atomic<bool> &isStopped);
     [[nodiscard]] Failure write(const SourcePart &part, const std::atomic<bool> &isStopped);
     [[nodiscard]] Failure deleteUnmatched(const std::atomic<bool> &isStopped);
+    /// Waits until all that was written and deleted is on the disk. Call it last.
+    [[nodiscard]] Failure flush(const std::atomic<bool> &isStopped) const;
 
     [[nodiscard]] const FolderPlan &plan() const { return m_plan; }
 

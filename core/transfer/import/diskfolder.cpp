@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/import/diskfolder.h"
 
+#include "core/base/fileaccess.h"
+
 #include <QFile>
 #include <QRandomGenerator>
+#include <QScopeGuard>
 
 #include <algorithm>
 #include <string>
@@ -171,6 +174,32 @@ bool DiskFolder::removeEmptyFolder(const QByteArray &path) const
 {
     std::error_code code;
     return std::filesystem::remove(fullPath(path), code); // fails if the folder is not empty
+}
+
+Result<void> DiskFolder::flush(const QByteArrayList &paths, const std::atomic<bool> &isStopped) const
+{
+    const int handle = ::open(m_root.c_str(), O_RDONLY | O_CLOEXEC | O_DIRECTORY);
+    if (handle < 0)
+        return diskError(std::errc(errno));
+    const auto closing = qScopeGuard([handle] { ::close(handle); });
+#ifdef Q_OS_LINUX
+    // This writes many small files much faster than the loop does. But not every file system heeds it.
+    ::syncfs(handle);
+#endif
+    for (const QByteArray &path : paths) {
+        if (isStopped)
+            return {};
+        const int file = ::open(fullPath(path).c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+        const int error = file < 0 || ::fsync(file) != 0 ? errno : 0;
+        if (file >= 0)
+            ::close(file);
+        // EINVAL and ENOSYS mean that the file system has no fsync.
+        if (error != 0 && error != ENOENT && error != EINVAL && error != ENOSYS)
+            return diskError(std::errc(error));
+    }
+    // On macOS, only this last step empties the drive's cache.
+    QFile root;
+    return root.open(handle, QIODevice::ReadOnly) ? synchronizeFile(root) : Error::local(root.errorString());
 }
 
 #endif

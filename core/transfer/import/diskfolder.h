@@ -7,6 +7,7 @@
 #include <QByteArrayList>
 #include <QString>
 
+#include <atomic>
 #include <filesystem>
 #include <string>
 
@@ -42,6 +43,9 @@ public:
                                      Existing existing) const;
     /// Deletes a regular file if it is there, and the folders that this leaves empty.
     [[nodiscard]] Result<void> remove(const QByteArray &path) const;
+    /// Waits until these files and folders, and the folder itself, are on the disk. Skips those that do not
+    /// exist. Returns early once `isStopped` is set.
+    [[nodiscard]] Result<void> flush(const QByteArrayList &paths, const std::atomic<bool> &isStopped) const;
 
 private:
 #ifdef Q_OS_WIN
@@ -52,7 +56,8 @@ private:
 
     [[nodiscard]] Result<void> checkFoldersAbove(const QByteArray &path, bool makesThem) const;
 
-    // The functions below, the constructor, names() and status() have separate POSIX and Windows versions.
+    // The functions below, the constructor, names(), status() and flush() have separate POSIX and Windows
+    // versions.
     [[nodiscard]] FullPath fullPath(const QByteArray &path) const;
     [[nodiscard]] Result<QByteArray> readFile(const QByteArray &path, qint64 maxBytes) const;
     [[nodiscard]] Result<void> makeFolder(const QByteArray &path) const;

@@ -217,6 +217,33 @@ bool DiskFolder::removeEmptyFolder(const QByteArray &path) const
     return ::RemoveDirectoryW(fullPath(path).c_str()) != FALSE;
 }
 
+Result<void> DiskFolder::flush(const QByteArrayList &paths, const std::atomic<bool> &isStopped) const
+{
+    for (const QByteArray &path : paths + QByteArrayList{QByteArray()}) {
+        if (isStopped)
+            return {};
+        const Result<Status> found = status(path);
+        if (!found)
+            return found.error();
+        if (found->type != Type::File && found->type != Type::Folder)
+            continue;
+        HANDLE file = INVALID_HANDLE_VALUE;
+        const DWORD code = retryWhileInUse([&file, full = fullPath(path)] {
+            file = ::CreateFileW(full.c_str(), GENERIC_WRITE,
+                                 FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, nullptr,
+                                 OPEN_EXISTING, FILE_FLAG_BACKUP_SEMANTICS, nullptr);
+            return file != INVALID_HANDLE_VALUE;
+        });
+        const Result<void> flushed =
+            code == ERROR_SUCCESS ? flushToDisk(file) : Result<void>(folderError(code));
+        if (code == ERROR_SUCCESS)
+            ::CloseHandle(file);
+        if (!flushed && found->type == Type::File) // not every file system can flush a folder
+            return flushed.error();
+    }
+    return {};
+}
+
 } // namespace etcdscope
 
 #endif

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/owneronly.h"
+#include "core/transfer/folderexport.h"
 #include "core/transfer/folderwriter.h"
 #include "core/transfer/import/filenames.h"
 #include "core/transfer/import/folderreader.h"
@@ -12,11 +13,13 @@
 #include <QFileInfo>
 #include <QRandomGenerator>
 #include <QRegularExpression>
+#include <QScopeGuard>
 #include <QSet>
 #include <QTemporaryDir>
 #include <QTest>
 
 #include <atomic>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -27,6 +30,24 @@
 #include <qt_windows.h>
 #else
 #include <sys/stat.h>
+#endif
+
+#ifdef Q_OS_LINUX
+#include <cerrno>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+namespace {
+/// While it is set, this gets the path of each flushed file, and returns an error number or 0.
+std::function<int(const QString &path)> onFsync;
+} // namespace
+
+/// Replaces the function of the C library in this executable.
+extern "C" int fsync(int handle)
+{
+    errno = onFsync ? onFsync(QFile::symLinkTarget(QStringLiteral("/proc/self/fd/%1").arg(handle))) : 0;
+    return errno != 0 ? -1 : int(::syscall(SYS_fsync, handle));
+}
 #endif
 
 using namespace etcdscope;
@@ -332,6 +353,34 @@ private slots:
         QVERIFY(writer->write(partOf({{"b", "2"}}), m_never));
         QVERIFY(writer->deleteUnmatched(m_never));
         QCOMPARE(get("../outside/k") + get("b"), "theirsmine");
+    }
+
+    void anExportIsOnTheDiskWhenItFinishes()
+    {
+#ifdef Q_OS_LINUX
+        for (const char *path : {"same", "replaced", "old/gone"})
+            put(path, "1");
+        const Keys keys{{"same", "1"}, {"replaced", "2"}, { "a/b/new", "3" }};
+        const std::shared_ptr<FolderWriter> writer = planned(keys);
+        QVERIFY(!writer->write(partOf(keys), m_never));
+        QStringList flushed;
+        const auto restore = qScopeGuard([] { onFsync = nullptr; });
+        onFsync = [&flushed, root = QDir(QFileInfo(at()).canonicalFilePath())](const QString &path) {
+            flushed += root.relativeFilePath(path);
+            return 0;
+        };
+        const FolderExport finishing(FolderExport::Step::WriteAndDelete, nullptr, writer, 0);
+        ETCDSCOPE_SOON(finishing.state() == Job::State::Finished);
+        flushed.sort();
+        QCOMPARE(flushed.join(u' '), u". a a/b a/b/new replaced"_s);
+
+        onFsync = [](const QString &path) { return path.endsWith(u"/new") ? EIO : 0; };
+        const FolderExport failing(FolderExport::Step::Write, nullptr, writer, 0);
+        ETCDSCOPE_SOON(failing.state() == Job::State::Failed);
+#else
+        const std::shared_ptr<FolderWriter> writer = planned({{"a/new", "1"}});
+        QVERIFY(!writer->write(partOf({{"a/new", "1"}}), m_never) && !writer->flush(m_never));
+#endif
     }
 
     void onlyAFileWhoseKeyIsKnownToBeGoneIsUnmatched()
