@@ -5,7 +5,9 @@
 #include "app/storage/workmessages.h"
 #include "app/storage/workoffer.h"
 #include "core/edit/savedwork.h"
+#include "core/edit/workfiles.h"
 #include "core/edit/workkeysource.h"
+#include "core/profiles/profilestore.h"
 #include "core/session/session.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
@@ -26,6 +28,16 @@ bool keepsOnlyHistory(SessionView &view)
 bool hasWorkKey(const WorkKeySource *source)
 {
     return source && source->loadedKeys().latest();
+}
+
+void cleanUpAfterCrashes(const QString &folder, const ProfileStore &profiles)
+{
+    for (const QString &path : WorkKeeper::filesIn(folder, QStringLiteral("*.work"))) {
+        // The log does not record this consent, so the connection has to tell.
+        const auto profile = profiles.profile(QUuid::fromString(WorkName::of(path).connection));
+        if (!profile || !profile->keepWork || !profile->keepSecrets)
+            removeValuesLeftByCrash(path);
+    }
 }
 
 WorkCleanup::WorkCleanup(SessionView &view, const QString &folder, WorkKeySource *workKeys,

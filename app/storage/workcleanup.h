@@ -10,6 +10,7 @@
 namespace etcdscope {
 
 class Link;
+class ProfileStore;
 class SessionView;
 class WorkKeySource;
 class WorkMessages;
@@ -19,6 +20,9 @@ struct SavedWork;
 [[nodiscard]] bool keepsOnlyHistory(SessionView &view);
 /// Whether the keychain has provided an encryption key for work files. `source` may be null.
 [[nodiscard]] bool hasWorkKey(const WorkKeySource *source);
+/// Calls removeValuesLeftByCrash() for the work files in `folder`, except those of connections that may store
+/// every value. Blocks.
+void cleanUpAfterCrashes(const QString &folder, const ProfileStore &profiles);
 
 /// Cleans up the work files of a connection that may no longer save its edits on disk. The change history in
 /// a file is deleted once no other tab uses the file. Edits are never deleted unasked: when their cluster

@@ -45,6 +45,8 @@ bool moveWork(KeySpace &from, KeySpace &to)
     }
     from.stopKeepingWork();
     from.pending().clear();
+    if (!from.journal().log()) // otherwise closing the former tab would warn that its undo is lost
+        from.journal().clear();
     return true;
 }
 

@@ -6,6 +6,7 @@
 #include "app/files/fileopener.h"
 #include "app/files/filereopener.h"
 #include "app/storage/cacheshelf.h"
+#include "app/storage/workcleanup.h"
 #include "app/storage/workkeyring.h"
 #include "app/tabs/closedtabs.h"
 #include "app/tabs/linkopener.h"
@@ -194,6 +195,8 @@ Application::~Application()
     m_tabs.reset();
     m_dialogs.reset();
     m_window.reset(); // with its sessions, before the playground they use
+    if (!m_stateFolder.isEmpty())
+        cleanUpAfterCrashes(QDir(m_stateFolder).filePath(QStringLiteral("work")), m_profiles->store);
 }
 
 /// macOS passes files and links as events, not as arguments.

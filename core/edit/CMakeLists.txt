@@ -73,6 +73,8 @@ etcdscope_room(
   uploadwindow.h
   workconflicts.cpp
   workconflicts.h
+  workfiles.cpp
+  workfiles.h
   workkeeper.cpp
   workkeeper.h
   workkey.cpp

@@ -12,6 +12,7 @@
 #include "core/edit/pendingchanges.h"
 #include "core/edit/savedwork.h"
 #include "core/edit/workconflicts.h"
+#include "core/edit/workfiles.h"
 #include "core/edit/workkeysource.h"
 #include "core/edit/writeaheadlog.h"
 #include "core/values/keptmasks.h"
@@ -21,7 +22,6 @@
 #include <QFile>
 
 #include <algorithm>
-#include <limits>
 #include <map>
 #include <utility>
 
@@ -40,40 +40,6 @@ bool needsFile(const SavedWork &work)
 {
     return !work.isEmpty() || !work.withheld.isEmpty() || !work.openIntents.isEmpty() ||
            !work.origin.otherClusters.isEmpty();
-}
-
-QString historyPathOf(const QString &path)
-{
-    return path + QLatin1String(".history");
-}
-
-Result<QByteArray> workFileBytes(const QString &path)
-{
-    return StoredFile::readBytes(path, std::numeric_limits<qint64>::max());
-}
-
-/// A missing file has no work.
-Result<SavedWork> readWork(const QString &path, WorkKeys &keys)
-{
-    if (!QFile::exists(path))
-        return SavedWork();
-    const Result<QByteArray> bytes = workFileBytes(path);
-    return bytes ? SavedWork::fromFile(*bytes, keys) : bytes.error();
-}
-
-Result<SavedWork> readWorkAndLog(const QString &path, WorkKeys *keys)
-{
-    WorkKeys none;
-    auto work = readWork(path, keys ? *keys : none);
-    const auto history = readWork(historyPathOf(path), keys ? *keys : none);
-    const auto records = WriteAheadFile(path).read(keys);
-    if (!history || !records)
-        return history ? records.error() : history.error();
-    if (work && QFile::exists(historyPathOf(path)))
-        work->addHistory(*history);
-    if (work)
-        work->recover(*records);
-    return work;
 }
 
 void removeWorkAndLog(const QString &path)
@@ -203,7 +169,7 @@ WorkKeeper::WorkKeeper(PendingChanges &pending, Journal &journal, TemplateStore 
     , m_path(path)
     , m_firstWait(firstWait)
     , m_file(std::make_shared<File>(path))
-    , m_log(std::make_unique<WriteAheadLog>(m_file->log, m_secrets))
+    , m_log(std::make_unique<WriteAheadLog>(m_file->log, m_secrets, m_lastingRuns))
     , m_conflicts(std::make_unique<WorkConflicts>(pending, templates))
 {
     m_secrets.masks = pending.drafts().masks();

@@ -7,9 +7,11 @@
 
 namespace etcdscope {
 
-WriteAheadLog::WriteAheadLog(std::shared_ptr<WriteAheadFile> file, const SecretFilter &secrets)
+WriteAheadLog::WriteAheadLog(std::shared_ptr<WriteAheadFile> file, const SecretFilter &secrets,
+                             const QSet<quint64> &lastingRuns)
     : m_file(std::move(file))
     , m_secrets(secrets)
+    , m_lastingRuns(lastingRuns)
 {
     m_thread.setMaxThreadCount(1);
 }
@@ -17,6 +19,13 @@ WriteAheadLog::WriteAheadLog(std::shared_ptr<WriteAheadFile> file, const SecretF
 WriteAheadLog::~WriteAheadLog()
 {
     m_thread.waitForDone();
+}
+
+bool WriteAheadLog::keepsAfterClosing(quint64 run, const JournalEntry &entry) const
+{
+    if (m_secrets.keepsAll || !hasValues(entry))
+        return true;
+    return m_secrets.key ? !m_secrets.withholds(entry) : m_lastingRuns.contains(run);
 }
 
 void WriteAheadLog::start(quint64 lastNumber)

@@ -5,6 +5,7 @@
 
 #include <QList>
 #include <QObject>
+#include <QSet>
 #include <QThreadPool>
 
 #include <map>
@@ -24,7 +25,9 @@ class WriteAheadLog final : public QObject
     Q_DISABLE_COPY_MOVE(WriteAheadLog)
 
 public:
-    WriteAheadLog(std::shared_ptr<WriteAheadFile> file, const SecretFilter &secrets);
+    /// `secrets` and `lastingRuns` belong to the keeper; see SavedWork::lastingRuns.
+    WriteAheadLog(std::shared_ptr<WriteAheadFile> file, const SecretFilter &secrets,
+                  const QSet<quint64> &lastingRuns);
     ~WriteAheadLog() override;
 
     /// Call it once the file has been read. Intents are queued until this call or failWaitingIntents().
@@ -38,6 +41,8 @@ public:
     [[nodiscard]] Call<void> begin(const WriteIntent &intent);
     void markWriteRunEnded(quint64 run);
     [[nodiscard]] Call<void> checkDiskSpace(qsizetype bytes);
+    /// Whether the values of an entry of the run `run` stay on the disk when the tab is closed.
+    [[nodiscard]] bool keepsAfterClosing(quint64 run, const JournalEntry &entry) const;
 
     [[nodiscard]] quint64 lastIntentNumber() const { return m_lastNumber; }
     /// The numbers of the intents for whose run markWriteRunEnded() has not been called.
@@ -63,6 +68,7 @@ private:
 
     const std::shared_ptr<WriteAheadFile> m_file;
     const SecretFilter &m_secrets;
+    const QSet<quint64> &m_lastingRuns;
     bool m_isStarted = false;
     bool m_isHeld = false;
     quint64 m_lastNumber = 0;

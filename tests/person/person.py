@@ -80,7 +80,20 @@ class Person:
 
     def closes_the_window(self):
         self.presses("ctrl+q")
-        wait_until(lambda: self.window.process.poll() is not None, "the window does not close")
+
+        def has_ended():
+            return self.window.process.poll() is not None
+
+        def asks_about_undo():
+            """The window asks if this or an earlier act has changed a key of v2."""
+            try:
+                return self.window.find("Undo will be lost")
+            except AssertionError:  # it ends just now
+                return None
+        wait_until(lambda: has_ended() or asks_about_undo(), "the window does not close")
+        if not has_ended():
+            self.clicks("Close Anyway")
+            wait_until(has_ended, "the window does not close")
         assert self.window.process.returncode == 0, f"closing ended with status {self.window.process.returncode}"
         self.window = None
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/closing.h"
 
+#include "core/edit/writeaheadlog.h"
 #include "core/session/session.h"
 #include "ui/window/joblabel.h"
 #include "ui/window/sessiontab.h"
@@ -23,6 +24,29 @@ QString tabNameOf(SessionView &view)
     return tabText(view.name(), view.session().settings().environment);
 }
 
+/// Counts the runs that can be undone now, but not after closing. A key that was only created does not count,
+/// because the user can still delete it.
+int undosLostByClosing(KeySpace &keys)
+{
+    if (keys.store().features().history)
+        return 0;
+    const bool hasSavingFailed = !keys.workPath().isEmpty() && !keys.drafts().isKept();
+    const WriteAheadLog *const log = hasSavingFailed ? nullptr : keys.journal().log();
+    const auto isLost = [log](const JournalRun &run) {
+        if (run.tag.kind == RunTag::Kind::Undo || run.tag.kind == RunTag::Kind::BrokenLock ||
+            run.isTakenBack())
+            return false;
+        for (qsizetype i = 0; i < run.size(); ++i) {
+            const JournalEntry &entry = run.at(i);
+            if (entry.before && !entry.lacksValues && !(log && log->keepsAfterClosing(run.tag.id, entry)))
+                return true;
+        }
+        return false;
+    };
+    return int(std::ranges::count_if(keys.journal().runs(),
+                                     [&isLost](const auto &one) { return isLost(one.second); }));
+}
+
 struct UnsavedWords
 {
     Q_DECLARE_TR_FUNCTIONS(MainWindow)
@@ -33,7 +57,8 @@ public:
         return loss.unsaved > 0       ? tr("Unsaved edits")
                : !loss.jobs.isEmpty() ? tr("Operations still running")
                : loss.claims > 0      ? tr("Locks still held")
-                                      : tr("Leases still kept alive");
+               : loss.leases > 0      ? tr("Leases still kept alive")
+                                      : tr("Undo will be lost");
     }
     /// Adds the jobs of `view` that closing these views would end.
     static void addJobs(ClosingLoss &loss, SessionView &view, const QList<SessionView *> &closed)
@@ -65,6 +90,8 @@ public:
         if (loss.leases > 0)
             lines +=
                 tr("%n lease(s) kept alive in %1", nullptr, loss.leases).arg(loss.leasesIn.join(tr(", ")));
+        if (loss.undos > 0)
+            lines += tr("%n v2 change(s) in %1", nullptr, loss.undos).arg(loss.undosIn.join(tr(", ")));
         return lines.join(QLatin1Char('\n'));
     }
     static QString consequences(const ClosingLoss &loss)
@@ -83,11 +110,15 @@ public:
                             "with their TTL. Without a TTL, they must be removed manually.");
         if (loss.leases > 0)
             sentences += tr("Without keep-alives, a lease expires and its keys are deleted.");
+        if (loss.undos > 0)
+            sentences +=
+                tr("After closing, these changes cannot be undone. Their previous values are not saved "
+                   "on this computer, and the v2 API has no history.");
         return sentences.join(QLatin1Char('\n'));
     }
     static QString goOn(const ClosingLoss &loss)
     {
-        if (!loss.jobs.isEmpty() || loss.leases > 0)
+        if (!loss.jobs.isEmpty() || loss.leases > 0 || loss.undos > 0)
             return loss.unsaved > 0 ? tr("&Discard and Close") : tr("&Close Anyway");
         if (loss.claims == 0)
             return tr("&Discard Edits");
@@ -151,6 +182,9 @@ ClosingLoss ClosingLoss::of(const QList<SessionView *> &views)
             claims += workspace->claimCount();
             leases += workspace->heldLeaseCount();
         }
+        int undos = 0;
+        for (Link *link : view->session().links())
+            undos += undosLostByClosing(link->keys());
         const auto add = [name = tabNameOf(*view)](int count, int &total, QStringList &names) {
             total += count;
             if (count > 0)
@@ -159,6 +193,7 @@ ClosingLoss ClosingLoss::of(const QList<SessionView *> &views)
         add(view->unsavedCount(), loss.unsaved, loss.unsavedIn);
         add(claims, loss.claims, loss.claimsIn);
         add(leases, loss.leases, loss.leasesIn);
+        add(undos, loss.undos, loss.undosIn);
     }
     for (SessionView *tab : views.isEmpty() ? views : views.first()->window()->findChildren<SessionView *>())
         UnsavedWords::addJobs(loss, *tab, views);

@@ -22,6 +22,9 @@ struct ClosingLoss
     QStringList jobs = {}; ///< a line for each job that would be left undone
     int leases = 0;        ///< number of leases that are kept alive
     QStringList leasesIn = {};
+    int undos =
+        0; ///< number of changes whose previous values only these sessions have, because v2 has no history
+    QStringList undosIn = {};
     bool stopsWriting = false; ///< one of the jobs writes to a cluster
 
     /// Asks the workspaces and the job lists of these sessions, and other tabs for copies that read from
@@ -29,7 +32,7 @@ struct ClosingLoss
     [[nodiscard]] static ClosingLoss of(const QList<SessionView *> &views);
     [[nodiscard]] bool isNothing() const
     {
-        return unsaved == 0 && claims == 0 && jobs.isEmpty() && leases == 0;
+        return unsaved == 0 && claims == 0 && jobs.isEmpty() && leases == 0 && undos == 0;
     }
 };
 

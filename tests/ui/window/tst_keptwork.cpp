@@ -1,19 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/storage/workkeyring.h"
 #include "app/storage/workoffer.h"
 #include "app/storage/workshelf.h"
 #include "core/edit/savedwork.h"
+#include "core/profiles/memorysecretstore.h"
 #include "tests/support/fulldisk.h"
+#include "tests/support/keysaccess.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "tests/ui/window/programrun.h"
 #include "ui/locks/locksworkspace.h"
+#include "ui/window/closing.h"
 
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QDir>
 #include <QProcess>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QThreadPool>
@@ -327,6 +332,70 @@ private slots:
                 w->select("journalList", "Broke a lock by deleting /lock/" + id));
         QCOMPARE(all(), "");
         QVERIFY(!w->view->findChild<QAction *>(u"changes.undo"_s)->isEnabled());
+    }
+
+    void closingAsksIfItEndsTheOnlyUndo_data()
+    {
+        QTest::addColumn<QByteArray>("storage");
+        QTest::addColumn<bool>("isV2");
+        QTest::addColumn<bool>("asks");
+        QTest::newRow("no local data") << "none"_ba << true << true;
+        QTest::newRow("no keychain") << "plain"_ba << true << true;
+        QTest::newRow("keychain") << "encrypted"_ba << true << false;
+        QTest::newRow("consent") << "consent"_ba << true << false;
+        QTest::newRow("v3 has a history") << "plain"_ba << false << false;
+    }
+    void closingAsksIfItEndsTheOnlyUndo()
+    {
+        QFETCH(const QByteArray, storage);
+        QFETCH(const bool, isV2);
+        QFETCH(const bool, asks);
+        if (!EtcdServer::hasV2())
+            QSKIP("this etcd has no v2 API");
+        begin(v2Options().arguments);
+        settings.api = isV2 ? Profile::ApiChoice::V2 : Profile::ApiChoice::V3;
+        settings.keepSecrets = storage == "consent";
+        MemorySecretStore keychain;
+        WorkKeyring keyring(keychain, m_folder->path());
+        const auto closing = qScopeGuard([this] { closeTab(); }); // before the keyring goes
+        open();
+        if (storage != "none") {
+            new WorkShelf(*w->view, shelf(), storage == "encrypted" ? &keyring : nullptr);
+            emit w->view->session().statusChanged();
+            ETCDSCOPE_SOON(keys().drafts().isKept());
+        }
+        putOnStage(keys(), {Write::create("/a", "1")});
+        QVERIFY(apply());
+        ETCDSCOPE_SOON(ClosingLoss::of({w->view}).isNothing());
+        QVERIFY(save("/a", "2"));
+        ETCDSCOPE_SOON(keys().journal().runs().size() == 2 && ClosingLoss::of({w->view}).isNothing() != asks);
+        if (!asks)
+            return;
+        QVERIFY(!w->window.close() && w->says("unsavedText", "1 v2 change") && w->click("unsaved.keep"));
+        QVERIFY(w->trigger("view.changes") && w->trigger("changes.undoWrite"));
+        ETCDSCOPE_SOON(keys().stage().counts().changes == 1);
+        QVERIFY(startApply());
+        ETCDSCOPE_SOON(entry("/a").value == "1" && ClosingLoss::of({w->view}).isNothing());
+    }
+
+    void theNextExitRemovesTheValuesOfACrash()
+    {
+        ctl("put /a previous");
+        ctl("put /b 1");
+        openKept();
+        QVERIFY(save("/a", "2") && edit("/b", "edited") && awaited(keys().workKeeper()->save()));
+        const QTemporaryDir crashed;
+        QVERIFY(QDir(crashed.path()).mkdir(u"work"_s));
+        const QString path = crashed.filePath(u"work/"_s + QFileInfo(keys().workPath()).fileName());
+        for (const QString &ending : {QString(), u".history"_s})
+            QVERIFY(QFile::copy(keys().workPath() + ending, path + ending));
+        closeTab();
+        QCOMPARE(WorkKeeper::peek(path)->runs.at(0).at(0).before->value, "previous");
+        {
+            const ProgramRun run(crashed);
+        }
+        const SavedWork left = *WorkKeeper::peek(path);
+        QVERIFY(left.runs.at(0).at(0).lacksValues && left.drafts.size() == 1);
     }
 
     void aTabFromTheCommandLineComesBackAfterACrash()

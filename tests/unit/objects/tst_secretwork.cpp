@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/pendingchanges.h"
 #include "core/edit/savedwork.h"
+#include "core/edit/workfiles.h"
 #include "core/edit/workkeeper.h"
 #include "core/kubernetes/secretmarks.h"
 #include "core/preferences/preferences.h"
@@ -125,6 +126,35 @@ private slots:
         QVERIFY(open.key == "/open" && open.lacksValues && open.outcome == JournalEntry::Outcome::Unfinished);
     }
 
+    void whatACrashLeftGoesWithoutItsTab()
+    {
+        openWork(true);
+        deleteKey("/agreed", "lasting-value");
+        openWork();
+        m_work->pending.updateEdit({.key = "/draft", .base = {}, .isNew = true, .value = "typed"});
+        (void)m_work->pending.put({Write::create("/staged", "1")});
+        deleteKey("/done", "first-value");
+        QVERIFY(save());
+        deleteKey("/open", "second-value", false);
+        removeValuesLeftByCrash(path());
+        QVERIFY(isOnDisk("first-value") && isOnDisk("second-value")); // the tab is still open
+
+        const QTemporaryDir copy;
+        const QStringList names{u"a.work"_s, u"a.work.wal"_s, u"a.work.history"_s};
+        for (const QString &name : names)
+            QVERIFY(QFile::copy(m_folder->filePath(name), copy.filePath(name)));
+        closeWork();
+        for (const QString &name : names) {
+            QFile::remove(m_folder->filePath(name));
+            QVERIFY(QFile::copy(copy.filePath(name), m_folder->filePath(name)));
+        }
+        removeValuesLeftByCrash(path());
+        QVERIFY(!isOnDisk("first-value") && !isOnDisk("second-value") && isOnDisk("lasting-value"));
+        const SavedWork left = workAfterACrash();
+        QVERIFY(left.drafts.size() == 1 && left.staged.size() == 1 && left.runs.size() == 3);
+        QVERIFY(left.runs[2].at(0).key == "/open" && left.runs[2].at(0).lacksValues);
+    }
+
     void whatWasStoredWithConsentOutlivesEveryTab()
     {
         openWork(true);
@@ -150,6 +180,7 @@ private slots:
         QFile::copy(stored + u".wal"_s, path() + u".wal"_s);
         const SavedWork before = workAfterACrash();
         QVERIFY(!before.isEmpty());
+        removeValuesLeftByCrash(path());
         for (int start = 0; start < 2; ++start) {
             openWork();
             deleteKey("/b", "second-value");
