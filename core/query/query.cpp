@@ -16,6 +16,43 @@
 
 namespace etcdscope {
 
+namespace {
+
+/// Whether a key that begins with `prefix` can match a key pattern of AppSecrets.
+bool mayMatchBelow(const QByteArray &pattern, const QByteArray &prefix)
+{
+    const QByteArray head = pattern.left(pattern.indexOf('*') < 0 ? pattern.size() : pattern.indexOf('*'));
+    return head.startsWith(prefix) || prefix.startsWith(head);
+}
+
+/// An app declares its secret fields for certain keys, but a query does not say which keys it is meant for.
+/// So the returned rules apply these fields to every key, if the app's keys can begin with `prefix`.
+SecretRules rulesForAnyKeyBelow(SecretPatterns patterns, const QByteArray &prefix)
+{
+    QByteArrayList fields;
+    for (const auto [keys, fieldsOfKeys] : std::as_const(patterns.apps).asKeyValueRange()) {
+        for (const QByteArray &field :
+             mayMatchBelow(keys, prefix.toLower()) ? fieldsOfKeys : QByteArrayList()) {
+            // A single name only counts at the top. APISIX's `key` would match `tolerations.key` otherwise.
+            if (!field.isEmpty())
+                fields += field.count('.') == 2 ? field.sliced(1) : field;
+        }
+    }
+    patterns.apps["*"] += fields;
+    return SecretRules(std::move(patterns));
+}
+
+/// Whether an app stores the field `path` in a key of its own, whose whole value is a secret.
+bool isSecretKeyOfApp(const AppSecrets &apps, const FieldPath &path)
+{
+    const QByteArray ending = QByteArray('/' + path.join("/*")).toLower();
+    return !path.isEmpty() && std::any_of(apps.keyBegin(), apps.keyEnd(), [&](const QByteArray &keys) {
+        return keys.endsWith(ending) && apps[keys].contains(QByteArray());
+    });
+}
+
+} // namespace
+
 struct Query::Parsed
 {
     QueryText text = {};
@@ -173,15 +210,18 @@ bool Query::hasSecret(const std::shared_ptr<const SecretRules> &rules, const QBy
 {
     const SecretRules used = rules ? *rules : SecretRules();
     const QByteArray typed = text().pattern.text.toUtf8();
+    const SecretRules ofApps = rulesForAnyKeyBelow(used.patterns(), key);
     if (kind() != Kind::Condition || mistake())
-        return used.holdsSecret(text().inValues ? key : QByteArray(), typed);
+        return used.holdsSecret(text().inValues ? key : QByteArray(), typed) || ofApps.holdsSecret({}, typed);
     const bool isAboutSecrets = QByteArray(key + typed).toLower().contains("secret"); // of Kubernetes
     const std::function<bool(const QueryNode &)> comparesSecret = [&](const QueryNode &node) {
         const FieldPath &path = node.subject.path;
         if (node.literal.isEmpty())
             return std::ranges::any_of(node.children, comparesSecret);
         return (isAboutSecrets && (path.value(0) == "data" || path.value(0) == "stringData")) ||
-               !used.secretsIn(key, path.join('.'), node.literal.toUtf8()).empty();
+               isSecretKeyOfApp(used.patterns().apps, path) ||
+               !used.secretsIn(key, path.join('.'), node.literal.toUtf8()).empty() ||
+               !ofApps.secretsIn(key, path.join('.'), node.literal.toUtf8()).empty();
     };
     return comparesSecret(root());
 }

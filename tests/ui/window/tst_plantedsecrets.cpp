@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/apps/apprules.h"
+#include "core/apps/definitionfiles.h"
 #include "core/base/storedfile.h"
 #include "core/profiles/memorysecretstore.h"
 #include "core/query/query.h"
@@ -290,6 +292,26 @@ private slots:
                                     u"@key ~ /db/password"_s, u"user = ann"_s, u"data.a = 1"_s})
             QVERIFY2(!hasSecret(text), qPrintable(text));
         QVERIFY(hasSecret(u"@value = x1"_s, "/db/password") && !hasSecret(u"@value = x1"_s, "/db/user"));
+    }
+
+    void queriesOnTheSecretsOfAppsAreRecognised()
+    {
+        SecretPatterns patterns{.apps = {{"/shop/databases/*", {"*.login.code.*"}}}};
+        for (const SharedDefinition &definition : builtInDefinitions())
+            patterns.apps.insert(secretsOfApp(*definition, {}));
+        const auto hasSecret = [rules = std::make_shared<SecretRules>(patterns)](
+                                   const QString &text, const QByteArray &prefix = {}) {
+            return Query(QueryText{.pattern = {text}}).hasSecret(rules, prefix);
+        };
+        for (const QString &text :
+             {u"login.code = 4711"_s, u"a = 1 and login.code in (1, 2)"_s, u"login.code = \"47"_s,
+              u"key = x1"_s, u"postgresql.parameters.archive_command ~ x1"_s, u"basicAuth.users = x1"_s})
+            QVERIFY2(hasSecret(text), qPrintable(text));
+        for (const QString &text :
+             {u"login.name = ann"_s, u"has login.code"_s, u"spec.tolerations.key = gpu"_s, u"@value = x1"_s,
+              u"users = ann"_s, u"4711"_s})
+            QVERIFY2(!hasSecret(text), qPrintable(text));
+        QVERIFY(hasSecret(u"login.code = 4711"_s, "/sh") && !hasSecret(u"login.code = 4711"_s, "/other/"));
     }
 
     void noneIsLeft_data()
