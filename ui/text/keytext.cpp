@@ -5,6 +5,7 @@
 #include "ui/text/format.h"
 
 #include <QCoreApplication>
+#include <QHashFunctions>
 
 namespace etcdscope {
 
@@ -20,10 +21,15 @@ QString keysText(qint64 keys)
     return KeyText::tr("%1 key(s)", nullptr, int(keys)).arg(formatNumber(keys));
 }
 
+QString omissionMark(const QByteArray &key)
+{
+    return QStringLiteral("…[%1]…").arg(quint32(qHash(key, 0)), 8, 16, QLatin1Char('0'));
+}
+
 QString shortName(const QByteArray &key)
 {
     const QString name = printable(key);
-    return name.size() <= 90 ? name : name.left(50) + QChar(u'…') + name.right(35);
+    return name.size() <= 90 ? name : name.left(45) + omissionMark(key) + name.right(33);
 }
 
 TypedKey readTypedKey(const QString &text)

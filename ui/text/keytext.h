@@ -10,7 +10,10 @@ namespace etcdscope {
 
 /// "1 key", "37,412 keys".
 [[nodiscard]] QString keysText(qint64 keys);
-/// Returns the printable form of a key. A very long one is cut in the middle.
+/// Stands for the middle of a key that is too long to show: "…[5f3a09c1]…". The digits are a checksum of the
+/// key, so two keys that differ only in the middle do not read the same.
+[[nodiscard]] QString omissionMark(const QByteArray &key);
+/// Returns the printable form of a key. A very long one has an omissionMark() in the middle.
 [[nodiscard]] QString shortName(const QByteArray &key);
 
 /// A key that the user typed.

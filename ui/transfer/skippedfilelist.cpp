@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/transfer/import/importchoice.h"
+#include "ui/widgets/namefit.h"
 
 #include <QString>
 
@@ -14,7 +15,7 @@ SkippedFileList::SkippedFileList(QWidget *parent)
     : QListWidget(parent)
 {
     setUniformItemSizes(true);
-    setTextElideMode(Qt::ElideMiddle);
+    setItemDelegate(new NameDelegate(0, this));
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     hide();
@@ -33,8 +34,11 @@ void SkippedFileList::showFacts(const ImportFacts &facts)
     }
     if (const qint64 unlisted = facts.skippedCount - facts.skipped.size(); unlisted > 0)
         addItem(tr("and %Ln more file(s)", nullptr, int(unlisted)));
+    const int rowHeight = sizeHintForRow(0);
+    for (int row = 0; row < count(); ++row) // a row that asks for its full width would be clipped, not cut
+        item(row)->setSizeHint({0, rowHeight});
     if (count() > 0)
-        setFixedHeight(std::min(count(), maxLines) * sizeHintForRow(0) + 2 * frameWidth());
+        setFixedHeight(std::min(count(), maxLines) * rowHeight + 2 * frameWidth());
     setVisible(count() > 0);
 }
 

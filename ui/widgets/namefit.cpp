@@ -2,6 +2,7 @@
 #include "ui/widgets/namefit.h"
 
 #include "core/base/printable.h"
+#include "ui/text/keytext.h"
 #include "ui/text/lookalikes.h"
 #include "ui/widgets/columnpolicy.h"
 
@@ -25,6 +26,17 @@ QList<qsizetype> endsAndDifferences(const QString &name, const QStringList &othe
             positions += at;
     }
     return positions;
+}
+
+/// The texts of the rows that can be on screen with this one, in a list that has no ColumnPolicy to tell.
+QStringList textsAround(const QModelIndex &index)
+{
+    constexpr int rows = 30;
+    QStringList texts;
+    for (int row = std::max(index.row() - rows, 0);
+         row <= index.row() + rows && index.siblingAtRow(row).isValid(); ++row)
+        texts += index.siblingAtRow(row).data().toString();
+    return texts;
 }
 
 } // namespace
@@ -52,7 +64,7 @@ QString listedName(const QByteArray &key)
 {
     // A character has at most four bytes, so these ends have all that is shown.
     const QString name = printable(key.size() <= 2'000 ? key : key.first(1'400) + key.last(600));
-    return name.size() <= 400 ? name : name.left(300) + QChar(u'…') + name.right(99);
+    return name.size() <= 400 ? name : name.left(290) + omissionMark(key) + name.right(98);
 }
 
 QString withoutFarMiddle(const QString &text, int width)
@@ -96,7 +108,7 @@ QString fitName(const QStyleOptionViewItem &cell, const QString &name, const QFo
                                      ? ColumnPolicy::of(*cell.widget)
                                      : nullptr;
     if (!policy)
-        return cut;
+        return cut == name ? cut : elideApart(name, textsAround(cell.index), metrics, width, mode);
     if (cut != name)
         policy->requestRoom(cell.index.column(),
                             metrics.horizontalAdvance(withoutFarMiddle(name)) + 1 - width);

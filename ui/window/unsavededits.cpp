@@ -64,9 +64,9 @@ void UnsavedEdits::showList()
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const std::vector<Link *> links = m_view.session().links();
     for (Link *const link : links) {
+        QStringList names;
         const auto add = [&](const QString &name, const QByteArray &key) {
-            QString text =
-                menu->fontMetrics().elidedText(withoutFarMiddle(name), Qt::ElideMiddle, maxEditNameWidth);
+            QString text = elideApart(name, names, menu->fontMetrics(), maxEditNameWidth);
             text.replace(u'&', QLatin1String("&&"));
             if (links.size() > 1 && link->api() == Api::V2)
                 text += QLatin1String("\tv2");
@@ -76,7 +76,9 @@ void UnsavedEdits::showList()
         QByteArrayList keys = drafts.keys();
         std::sort(keys.begin(), keys.end());
         for (qsizetype i = 0; i < std::min(keys.size(), maxListedEdits); ++i)
-            add(printable(keys[i]), keys[i]);
+            names += listedName(keys[i]);
+        for (qsizetype i = 0; i < names.size(); ++i)
+            add(names[i], keys[i]);
         if (keys.size() > maxListedEdits)
             menu->addAction(tr("%Ln more", nullptr, int(keys.size() - maxListedEdits)))->setEnabled(false);
         if (!drafts.newKey().isEmpty())

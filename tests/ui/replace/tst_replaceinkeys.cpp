@@ -2,6 +2,7 @@
 #include "core/preferences/preferences.h"
 #include "tests/support/putonstage.h"
 #include "tests/ui/window/changesfixture.h"
+#include "tests/ui/window/viewaudit.h"
 #include "ui/keybulk/replace/replacelist.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/results/resultbar.h"
@@ -58,6 +59,26 @@ class TestReplaceInKeys : public QObject, ChangesFixture
 
 private slots:
     void cleanup() { end(); }
+
+    void longNamesDoNotReadTheSame()
+    {
+        begin();
+        const QByteArray side(150, 'x');
+        for (const char *middle : {"blue", "green"})
+            ctl("put /long/" + side + middle + side + " old");
+        open();
+        QVERIFY(goTo("/long/") && preview("old", "new", "2 match"));
+        const auto lists = w->window.findChildren<QTableView *>();
+        QString painted;
+        for (const QTableView *list : lists) {
+            if (dynamic_cast<const ReplaceList *>(list) && list->isVisible()) {
+                for (const PaintedTexts shown(*list->viewport());
+                     const PaintedTexts::Text &text : shown.texts)
+                    painted += text.words;
+            }
+        }
+        QVERIFY2(painted.contains(u"blue") && painted.contains(u"green"), qPrintable(painted));
+    }
 
     void aFolderIsReplacedThroughTheStage()
     {

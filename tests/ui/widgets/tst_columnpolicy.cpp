@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
 #include "tests/ui/window/viewaudit.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/listhabits.h"
@@ -11,6 +12,7 @@
 #include <QAbstractTableModel>
 #include <QApplication>
 #include <QHeaderView>
+#include <QListWidget>
 #include <QMenu>
 #include <QScrollBar>
 #include <QTest>
@@ -217,7 +219,14 @@ private slots:
         list.setNumberedRows(size_t(names.size()));
         RowTable table(*list.model(), {0}, nullptr);
         table.setItemDelegate(new NameDelegate(0, &table));
-        for (QAbstractItemView *const view : std::initializer_list<QAbstractItemView *>{&list, &table}) {
+        QListWidget plain;
+        plain.setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+        plain.setItemDelegate(new NameDelegate(0, &plain));
+        plain.addItems(names);
+        for (int row = 0; row < plain.count(); ++row)
+            plain.item(row)->setSizeHint({0, 20});
+        for (QAbstractItemView *const view :
+             std::initializer_list<QAbstractItemView *>{&list, &table, &plain}) {
             view->show();
             for (const int width : {260, 400, 560}) {
                 view->resize(width, 700);
@@ -228,6 +237,19 @@ private slots:
                     painted += text.words;
                 QVERIFY2(painted.size() == names.size(), qPrintable(painted.values().join(u'\n')));
             }
+        }
+    }
+
+    void namesThatDifferOnlyInTheMiddleStayApart()
+    {
+        const QFontMetrics metrics(QApplication::font());
+        for (const int length : {60, 400, 3'000}) {
+            const QByteArray side(length, 'x');
+            const QByteArray one = side + '1' + side;
+            const QByteArray two = side + '2' + side;
+            QVERIFY(shortName(one) != shortName(two) && shortName(one).size() <= 90);
+            const QStringList names{listedName(one), listedName(two)};
+            QVERIFY(elideApart(names[0], names, metrics, 300) != elideApart(names[1], names, metrics, 300));
         }
     }
 

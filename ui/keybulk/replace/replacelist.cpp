@@ -22,6 +22,7 @@ class ReplaceDelegate final : public QStyledItemDelegate
 public:
     explicit ReplaceDelegate(ReplaceList &list)
         : QStyledItemDelegate(&list)
+        , m_list(list)
         , m_model(list.replaceModel())
     {
     }
@@ -78,8 +79,24 @@ private:
         painter.setFont(monospaceFont());
         painter.setPen(option.palette.color(QPalette::Text));
         const int width = area.width() - option.fontMetrics.horizontalAdvance(note) - 12;
+        const QString name = listedName(key.write.key);
+        const QFontMetrics metrics = painter.fontMetrics();
         painter.drawText(area, Qt::AlignVCenter,
-                         painter.fontMetrics().elidedText(listedName(key.write.key), Qt::ElideMiddle, width));
+                         metrics.horizontalAdvance(name) <= width
+                             ? name
+                             : elideApart(name, namesOnScreen(), metrics, width));
+    }
+
+    [[nodiscard]] QStringList namesOnScreen() const
+    {
+        QStringList names;
+        const int bottom = m_list.rowAt(m_list.viewport()->height() - 1);
+        const int last = bottom < 0 ? m_model.rowCount() - 1 : bottom;
+        for (int row = std::max(m_list.rowAt(0), 0); row <= last; ++row) {
+            if (m_model.matchAt(row) < 0)
+                names += listedName(m_model.keyAt(row).write.key);
+        }
+        return names;
     }
 
     void paintMatch(QPainter &painter, const QPalette &palette, QRectF area, int row) const
@@ -105,6 +122,7 @@ private:
         draw(excerpt.after, Tone::Muted);
     }
 
+    const ReplaceList &m_list;
     const ReplaceModel &m_model;
 };
 
