@@ -5,6 +5,7 @@
 #include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/keywriter.h"
+#include "core/store/wholettlstore.h"
 
 #include <algorithm>
 
@@ -142,6 +143,14 @@ void followQuietRefreshes(KeySpace &keys)
                   });
     };
     QObject::connect(&keys.writer(), &KeyWriter::finished, &keys, reread);
+}
+
+void markRestoredTtl(KeyStore &store, const Write &write, Position position)
+{
+    if (write.timeToLive.kind != TimeToLive::Kind::Seconds || !(write.isVerbatim || write.hadExpiry))
+        return;
+    if (auto *const ttls = dynamic_cast<WholeTtlStore *>(&store))
+        ttls->markAsTimeLeft(write.key, position);
 }
 
 } // namespace etcdscope

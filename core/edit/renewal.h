@@ -13,6 +13,7 @@ namespace etcdscope {
 
 class KeySpace;
 class KeyWriter;
+struct Write;
 
 /// Keeps one key or directory alive: renews its time to live each time a third of it has passed. Watchers are
 /// not notified. Others may change the value meanwhile, because each renewal reads the key first.
@@ -69,5 +70,9 @@ private:
 /// No watch reports a refresh of a time to live (StoreFeatures::quietRefresh). So from now on, an expiring
 /// key that the writer of `keys` has written is read again for the index.
 void followQuietRefreshes(KeySpace &keys);
+
+/// Call this after `write` has happened at `position`. An undo, a restore and a copy write the time that was
+/// left of a TTL. This keeps the store from offering that time for a refresh, see WholeTtlStore.
+void markRestoredTtl(KeyStore &store, const Write &write, Position position);
 
 } // namespace etcdscope

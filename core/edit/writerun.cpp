@@ -3,6 +3,7 @@
 
 #include "core/base/diagnosticlog.h"
 #include "core/edit/guard/writeguard.h"
+#include "core/edit/renewal.h"
 #include "core/edit/uploadwindow.h"
 #include "core/edit/writebatch.h"
 #include "core/keys/livefeed.h"
@@ -505,6 +506,7 @@ void WriteRun::done(quint32 group, const std::vector<Write> &writes, Position po
     else
         m_journal.addMissing(m_tag, 1);
     for (const Write &write : writes) {
+        markRestoredTtl(m_store, write, position);
         if (write.wanted == Write::Wanted::Gone && !write.partner.isEmpty())
             emit m_journal.renamed(write.key, write.partner, position);
     }

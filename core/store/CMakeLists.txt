@@ -34,6 +34,7 @@ etcdscope_room(
   snapshotreceiver.cpp
   snapshotreceiver.h
   snapshotstream.h
+  wholettlstore.h
   USES
   base
   kubernetes

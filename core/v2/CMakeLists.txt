@@ -54,6 +54,10 @@ etcdscope_room(
   v2members.h
   v2services.cpp
   v2services.h
+  v2ttlcache.cpp
+  v2ttlcache.h
+  v2ttlsearch.cpp
+  v2ttlsearch.h
   USES
   base
   net

@@ -4,6 +4,7 @@
 #include "core/base/steadytime.h"
 #include "core/v2/v2changes.h"
 #include "core/v2/v2entries.h"
+#include "core/v2/v2ttlcache.h"
 
 #include <QPointer>
 
@@ -32,10 +33,11 @@ V2ChangeStream::Poll::Poll(std::shared_ptr<int> count)
 }
 
 V2ChangeStream::V2ChangeStream(const v2::KeysApi &keys, const WatchQuery &query,
-                               std::shared_ptr<int> underWay)
+                               std::shared_ptr<int> underWay, std::shared_ptr<V2TtlCache> ttls)
     : m_keys(keys)
     , m_query(query)
     , m_underWay(std::move(underWay))
+    , m_ttls(std::move(ttls))
     , m_directory(v2entries::directoryOf(query.range))
     , m_resume(query.since)
 {
@@ -155,6 +157,7 @@ void V2ChangeStream::pollFinished(Poll *poll, const Result<v2::Response> &respon
     poll->event = *event;
     if (event->node.modifiedIndex <= poll->openedAt) // it was history when it was asked for
         v2entries::setTimeLeft(poll->event->node, event->headers.date);
+    m_ttls->addEvent(*event, poll->event->node.timeToLive.value_or(0));
     noteIndex(event->node.modifiedIndex);
     deliver();
 }

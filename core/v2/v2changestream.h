@@ -12,6 +12,8 @@
 
 namespace etcdscope {
 
+class V2TtlCache;
+
 /// A watch of the v2 API, made of long polls that return one event each. A poll from index `w` that returns
 /// an event with index `e` proves that nothing happened in between.
 /// - When the store is ahead, up to four polls run at once. Events that come twice or out of order are put
@@ -29,8 +31,9 @@ class V2ChangeStream final : public ChangeStream
     Q_OBJECT
 
 public:
-    /// `underWay` counts the polls of all streams of one store.
-    V2ChangeStream(const v2::KeysApi &keys, const WatchQuery &query, std::shared_ptr<int> underWay);
+    /// `underWay` counts the polls of all streams of one store. `ttls` gets the TTL of each event.
+    V2ChangeStream(const v2::KeysApi &keys, const WatchQuery &query, std::shared_ptr<int> underWay,
+                   std::shared_ptr<V2TtlCache> ttls);
     ~V2ChangeStream() override;
 
     [[nodiscard]] Position resumePosition() const override { return m_resume; }
@@ -72,6 +75,7 @@ private:
     v2::KeysApi m_keys;
     WatchQuery m_query;
     std::shared_ptr<int> m_underWay;
+    std::shared_ptr<V2TtlCache> m_ttls;
     QByteArray m_directory; // contains the range
     std::vector<std::unique_ptr<Poll>> m_polls;
     QTimer m_again; // pause after a poll that ended at once

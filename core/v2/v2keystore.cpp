@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/v2keystore.h"
 
+#include "core/base/steadytime.h"
 #include "core/v2/v2changestream.h"
 #include "core/v2/v2commit.h"
 #include "core/v2/v2entries.h"
 #include "core/v2/v2listing.h"
+#include "core/v2/v2ttlcache.h"
+#include "core/v2/v2ttlsearch.h"
 
+#include <algorithm>
 #include <limits>
 
 namespace etcdscope {
@@ -14,6 +18,30 @@ namespace {
 
 constexpr qint64 largestForm = 10 * 1024 * 1024; // etcd reads no more; a form takes up to three bytes a byte
 
+/// Returns null unless the transaction writes a key.
+const PutStep *putOf(const Transaction &transaction)
+{
+    return transaction.success.empty() ? nullptr : std::get_if<PutStep>(&transaction.success.front());
+}
+
+/// `before` is the key's record from before the write, whose event a watch may have reported meanwhile.
+void recordTtl(V2TtlCache &cache, const Transaction &transaction, const V2TtlCache::Record &before,
+               qint64 index)
+{
+    const PutStep &put = *putOf(transaction);
+    const qint64 seconds = put.timeToLive.seconds;
+    if (put.timeToLive.kind == TimeToLive::Kind::Seconds) {
+        cache.insert(put.key, {seconds, index, steadyNow() + seconds * 1'000});
+    } else if (put.timeToLive.kind == TimeToLive::Kind::None || put.isNew) {
+        cache.remove(put.key);
+    } else if (!put.isDirectory) {
+        const auto &conditions = transaction.conditions;
+        const auto compared =
+            std::ranges::find(conditions, Condition::Target::ModRevision, &Condition::target);
+        cache.insert(put.key, before.afterSave(compared == conditions.end() ? -1 : compared->number, index));
+    }
+}
+
 } // namespace
 
 V2KeyStore::V2KeyStore(std::shared_ptr<v2::Client> client, QObject *parent)
@@ -21,6 +49,7 @@ V2KeyStore::V2KeyStore(std::shared_ptr<v2::Client> client, QObject *parent)
     , m_keys(std::move(client))
     , m_polls(std::make_shared<int>(0))
     , m_unsettled(std::make_shared<QSet<QByteArray>>())
+    , m_ttls(std::make_shared<V2TtlCache>())
 {
 }
 
@@ -79,20 +108,24 @@ std::unique_ptr<Listing> V2KeyStore::list(const ListQuery &query)
 
 std::unique_ptr<ChangeStream> V2KeyStore::watch(const WatchQuery &query)
 {
-    return std::make_unique<V2ChangeStream>(m_keys, query, m_polls);
+    return std::make_unique<V2ChangeStream>(m_keys, query, m_polls, m_ttls);
 }
 
 Call<TransactionResult> V2KeyStore::commit(const Transaction &transaction)
 {
+    const auto before = putOf(transaction) ? m_ttls->find(putOf(transaction)->key) : V2TtlCache::Record();
     return V2Commit::run(m_keys, transaction, this)
-        .transform([transaction, unsettled = m_unsettled](Result<TransactionResult> result) {
-            if (!result && result.error().mayHaveHappened()) {
-                const Step &step = transaction.success.front();
-                const auto *const put = std::get_if<PutStep>(&step);
-                unsettled->insert(put ? put->key : std::get<RemoveStep>(step).range.begin);
-            }
-            return result;
-        });
+        .transform(
+            [transaction, before, ttls = m_ttls, unsettled = m_unsettled](Result<TransactionResult> result) {
+                if (result && result->succeeded && putOf(transaction))
+                    recordTtl(*ttls, transaction, before, result->position.value);
+                if (!result && result.error().mayHaveHappened()) {
+                    const Step &step = transaction.success.front();
+                    const auto *const put = std::get_if<PutStep>(&step);
+                    unsettled->insert(put ? put->key : std::get<RemoveStep>(step).range.begin);
+                }
+                return result;
+            });
 }
 
 Call<Entry> V2KeyStore::createInOrder(const QByteArray &directory, const QByteArray &value,
@@ -107,6 +140,16 @@ Call<Entry> V2KeyStore::createInOrder(const QByteArray &directory, const QByteAr
                 return answer.error();
             return v2entries::entry(answer->node);
         });
+}
+
+Call<std::optional<qint64>> V2KeyStore::findWholeTtl(const QByteArray &key)
+{
+    return V2TtlSearch::run(m_keys, m_ttls, key, this);
+}
+
+void V2KeyStore::markAsTimeLeft(const QByteArray &key, Position position)
+{
+    m_ttls->insert(key, {.timeLeftIndex = position.value});
 }
 
 int V2KeyStore::pageLimit() const

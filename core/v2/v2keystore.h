@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/store/keystore.h"
+#include "core/store/wholettlstore.h"
 #include "core/v2/keysapi.h"
 
 #include <QSet>
@@ -9,6 +10,8 @@
 #include <memory>
 
 namespace etcdscope {
+
+class V2TtlCache;
 
 /// The keys of etcd's v2 API. Position is the store's index (X-Etcd-Index). A directory is an Entry of its
 /// own, whose key ends in '/'.
@@ -22,7 +25,7 @@ namespace etcdscope {
 ///   between is overwritten. After such a change it starts again, or the conditions fail.
 /// - A removed directory counts as one entry, whatever it contained.
 /// - A PutStep never replaces a directory by a key or a key by a directory. It ends with Conflict.
-class V2KeyStore final : public KeyStore
+class V2KeyStore final : public KeyStore, public WholeTtlStore
 {
     Q_OBJECT
 
@@ -39,11 +42,14 @@ public:
     [[nodiscard]] Call<Entry> createInOrder(const QByteArray &directory, const QByteArray &value,
                                             const TimeToLive &timeToLive) override;
     [[nodiscard]] int pageLimit() const override;
+    [[nodiscard]] Call<std::optional<qint64>> findWholeTtl(const QByteArray &key) override;
+    void markAsTimeLeft(const QByteArray &key, Position position) override;
 
 private:
     v2::KeysApi m_keys;
     std::shared_ptr<int> m_polls;                  ///< number of running long polls of all watches
     std::shared_ptr<QSet<QByteArray>> m_unsettled; ///< keys whose last write may or may not have happened
+    std::shared_ptr<V2TtlCache> m_ttls;
 };
 
 } // namespace etcdscope

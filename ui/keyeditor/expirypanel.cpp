@@ -138,6 +138,7 @@ void ExpiryPanel::open()
         m_field->setFocus(Qt::OtherFocusReason);
         m_field->lineEdit()->selectAll();
     }
+    onOpened();
 }
 
 void ExpiryPanel::reset()
@@ -219,6 +220,8 @@ void ExpiryPanel::check()
     const QString busy = now.isWriting ? tr("It is being saved.") : QString();
     const QString notNow = !refusal.isEmpty() ? refusal : busy;
     const QString notSo = !notNow.isEmpty() ? notNow : problem;
+    const bool mayRefresh =
+        now.findsWholeTtl && m_field->currentText().isEmpty() ? notNow.isEmpty() : notSo.isEmpty();
     if (!now.exists)
         m_popover->dismiss();
     // A control that is disabled with the focus would pass it on to the page, which closes the popover.
@@ -238,13 +241,13 @@ void ExpiryPanel::check()
     m_remove->setVisible(now.expires);
     m_remove->setEnabled(notNow.isEmpty());
     m_refresh->setVisible(now.expires && now.canRefresh);
-    m_refresh->setEnabled(notSo.isEmpty());
+    m_refresh->setEnabled(mayRefresh);
     const QSignalBlocker quiet(m_keep);
     m_keep->setChecked(now.isRefreshing);
     if (now.isRefreshing && m_field->hasFocus())
         m_keep->setFocus(Qt::OtherFocusReason);
     m_keep->setVisible((now.expires && now.canRefresh) || now.isRefreshing);
-    m_keep->setEnabled(now.isRefreshing || notSo.isEmpty());
+    m_keep->setEnabled(now.isRefreshing || mayRefresh);
     m_field->setEnabled(now.exists && refusal.isEmpty() && !now.isRefreshing);
     if (m_popover->isVisible())
         showNewExpiry();

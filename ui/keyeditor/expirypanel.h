@@ -54,6 +54,7 @@ protected:
         bool canRefresh = false;
         bool isRefreshing = false;
         bool isWriting = false;
+        bool findsWholeTtl = false; ///< a refresh works with an empty field
     };
 
     /// `target` is borrowed. The popover floats within `parent`, also if a layout moves the panel further in.
@@ -64,6 +65,8 @@ protected:
     [[nodiscard]] virtual Situation situation() const = 0;
     /// Calls showLeft(). Called every second while a time is shown.
     virtual void tick() = 0;
+    /// Called after the popover has opened.
+    virtual void onOpened() {}
 
     /// Whether the person wants to stage a new or removed time to live instead of writing it.
     [[nodiscard]] bool stages() const;

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keyeditor/timetolivepanel.h"
 
+#include "core/base/chained.h"
 #include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
+#include "core/store/wholettlstore.h"
+#include "ui/keyeditor/popover.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/storetext.h"
@@ -10,7 +13,31 @@
 #include "ui/workspace/timetolivefield.h"
 #include "ui/workspace/writetarget.h"
 
+#include <QLineEdit>
+
+#include <cstdlib>
+#include <utility>
+
 namespace etcdscope {
+
+namespace {
+
+/// Another client's refresh gives the key a new index without an event. That is no conflict for a refresh, so
+/// this reads the key first.
+Call<WriteOutcome> refreshNewest(KeySpace &keys, const Write &refresh, QObject *context)
+{
+    const auto write = [&keys, refresh](const Result<ReadResult> &read) {
+        Write newest = refresh;
+        const std::optional<Entry> now = read ? read->entry : std::nullopt;
+        if (now && now->timeToLive && now->createRevision == refresh.expected->createRevision &&
+            now->value == refresh.expected->value)
+            newest.expected = now;
+        return keys.writer().outcomeOf(keys.writer().start(newest));
+    };
+    return chained<WriteOutcome>(keys.store().get(refresh.key), context, write);
+}
+
+} // namespace
 
 TimeToLivePanel::TimeToLivePanel(KeySpace &keys, WriteTarget &target, QWidget *parent)
     : ExpiryPanel(target, parent)
@@ -36,16 +63,22 @@ void TimeToLivePanel::setEntry(const QByteArray &key, const std::optional<Entry>
     if (isOther) {
         m_renewal.stop();
         m_writing.cancel(); // what was written is written
+        m_finding.cancel();
+        m_waiting = Waiting::Nothing;
         reset();
     }
     const bool isFirst = isOther || !m_entry;
+    const qint64 formerExpiry = m_expires;
     m_key = key;
     m_entry = entry;
     m_expires = entry && entry->timeToLive ? readAt + *entry->timeToLive * 1'000 : 0;
     if (isFirst && entry) {
-        field().setSeconds(entry->timeToLive.value_or(60));
-        m_usualSeconds = field().seconds();
+        m_wholeSeconds.reset();
+        propose(entry->timeToLive ? std::nullopt : std::optional<qint64>(60));
     }
+    constexpr qint64 rounding = 1'500; // milliseconds by which two reads of one expiry can differ
+    if (popover().isVisible() && std::abs(m_expires - formerExpiry) > rounding)
+        findWholeTtl();
     m_wasOverdue = false;
     tick();
     check();
@@ -65,9 +98,75 @@ void TimeToLivePanel::tick()
         emit written();
 }
 
+// --- the whole TTL ---
+
+void TimeToLivePanel::onOpened()
+{
+    findWholeTtl();
+}
+
+void TimeToLivePanel::findWholeTtl()
+{
+    if (m_expires == 0 || m_renewal.isActive())
+        return;
+    auto *const store = dynamic_cast<WholeTtlStore *>(&m_keys.store());
+    m_finding = store ? store->findWholeTtl(m_key) : answered<std::optional<qint64>>(m_wholeSeconds);
+    m_finding.then(this, [this](const Result<std::optional<qint64>> &found) {
+        onWholeTtlFound(found ? *found : std::nullopt);
+    });
+}
+
+void TimeToLivePanel::onWholeTtlFound(std::optional<qint64> seconds)
+{
+    const Waiting waiting = std::exchange(m_waiting, Waiting::Nothing);
+    m_wholeSeconds = seconds;
+    if (hasTypedTtl()) { // what the user is typing may not be finished
+        check();
+        return;
+    }
+    propose(seconds);
+    if (!seconds) {
+        say(tr("etcd reports only the time left. To refresh, enter the whole TTL."));
+        if (waiting != Waiting::Nothing) {
+            check(); // enables the field
+            field().setFocus(Qt::OtherFocusReason);
+        }
+    } else if (waiting == Waiting::Refresh) {
+        writeField(Act::Refresh);
+    } else if (waiting == Waiting::KeepAlive) {
+        startRenewal();
+    }
+    check();
+}
+
+void TimeToLivePanel::propose(std::optional<qint64> seconds)
+{
+    if (!seconds || field().seconds() != seconds) {
+        field().setSeconds(seconds);
+        field().lineEdit()->selectAll();
+    }
+    m_proposal = field().currentText();
+}
+
+bool TimeToLivePanel::hasTypedTtl() const
+{
+    return !field().currentText().isEmpty() && field().currentText() != m_proposal;
+}
+
 // --- writing ---
 
 void TimeToLivePanel::write(Act act)
+{
+    if (act != Act::Refresh || hasTypedTtl() || m_renewal.isActive()) {
+        writeField(act);
+        return;
+    }
+    m_waiting = Waiting::Refresh;
+    findWholeTtl();
+    check();
+}
+
+void TimeToLivePanel::writeField(Act act)
 {
     const auto seconds = field().seconds();
     if (!m_entry || m_writing.isActive() || (act != Act::Remove && !seconds))
@@ -81,12 +180,24 @@ void TimeToLivePanel::write(Act act)
         return say(leftOut > 0 ? tr("Not staged: already staged for deletion") : tr("Staged"));
     }
     Write change = Write::setTimeToLive(*m_entry, timeToLive, act == Act::Refresh);
-    change.isTyped = std::exchange(m_usualSeconds, seconds) != seconds && change.quiet;
-    m_writing = m_keys.writer().outcomeOf(m_keys.writer().start(change));
-    m_writing.then(this, [this, act](const Result<WriteOutcome> &outcome) {
-        if (outcome)
-            ended(act, *outcome);
-    });
+    // A refresh to another TTL is a change that can be undone. A whole TTL is never below the time left.
+    change.isTyped =
+        change.quiet && (m_wholeSeconds ? seconds != m_wholeSeconds : seconds < m_entry->timeToLive);
+    m_finding.cancel();
+    m_waiting = Waiting::Nothing;
+    m_writing = change.quiet ? refreshNewest(m_keys, change, this)
+                             : m_keys.writer().outcomeOf(m_keys.writer().start(change));
+    m_writing.then(this,
+                   [this, act, seconds, text = field().currentText()](const Result<WriteOutcome> &outcome) {
+                       if (outcome && outcome->kind == WriteOutcome::Kind::Done && act != Act::Remove) {
+                           m_wholeSeconds = seconds;
+                           m_proposal = text;
+                           m_finding.cancel();
+                           m_waiting = Waiting::Nothing;
+                       }
+                       if (outcome)
+                           ended(act, *outcome);
+                   });
     check();
 }
 
@@ -128,18 +239,30 @@ void TimeToLivePanel::ended(Act act, const WriteOutcome &outcome)
 
 void TimeToLivePanel::toggleRenewal(bool on)
 {
-    const auto seconds = field().seconds();
+    m_waiting = Waiting::Nothing;
     if (!on) {
         m_renewal.stop();
         say(tr("Keep-alive stopped"));
-    } else if (m_entry && m_entry->timeToLive && seconds) {
-        message().dismiss();
-        m_renewal.start(*m_entry, *seconds);
-        say(tr("Keeping alive, TTL %1").arg(formatDuration(std::chrono::seconds(*seconds))));
+    } else if (hasTypedTtl()) {
+        startRenewal();
     } else {
-        m_renewal.stop();
+        m_waiting = Waiting::KeepAlive;
+        findWholeTtl();
     }
     check();
+}
+
+void TimeToLivePanel::startRenewal()
+{
+    const auto seconds = field().seconds();
+    if (m_entry && m_entry->timeToLive && seconds && m_target.refusal().isEmpty()) {
+        message().dismiss();
+        m_finding.cancel();
+        m_wholeSeconds = seconds;
+        propose(seconds);
+        m_renewal.start(*m_entry, *seconds);
+        say(tr("Keeping alive, TTL %1").arg(formatDuration(std::chrono::seconds(*seconds))));
+    }
 }
 
 void TimeToLivePanel::renewalEnded(Renewal::End end, const WriteOutcome &outcome)
@@ -176,8 +299,9 @@ ExpiryPanel::Situation TimeToLivePanel::situation() const
     return {.exists = m_entry.has_value(),
             .expires = m_entry && m_entry->timeToLive,
             .canRefresh = m_keys.store().features().quietRefresh,
-            .isRefreshing = m_renewal.isActive(),
-            .isWriting = m_writing.isActive()};
+            .isRefreshing = m_renewal.isActive() || m_waiting == Waiting::KeepAlive,
+            .isWriting = m_writing.isActive() || m_waiting == Waiting::Refresh,
+            .findsWholeTtl = true};
 }
 
 } // namespace etcdscope

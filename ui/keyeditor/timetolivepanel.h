@@ -13,6 +13,8 @@ namespace etcdscope {
 class KeySpace;
 
 /// The expiry of the open key or directory in a store with a time to live for each key (v2).
+/// Refresh and Keep Alive use the whole TTL, see WholeTtlStore, unless the user has typed another one. If it
+/// is unknown, the field stays empty and the panel asks for it.
 class TimeToLivePanel final : public ExpiryPanel
 {
     Q_OBJECT
@@ -28,10 +30,20 @@ public:
     [[nodiscard]] bool isRenewing() const { return m_renewal.isActive(); }
 
 private:
+    enum class Waiting { Nothing, Refresh, KeepAlive };
+
     void write(Act act) override;
     void toggleRenewal(bool on) override;
     [[nodiscard]] Situation situation() const override;
     void tick() override;
+    void onOpened() override;
+    /// Finds the whole TTL, puts it into the field, and then carries out m_waiting.
+    void findWholeTtl();
+    void onWholeTtlFound(std::optional<qint64> seconds);
+    void propose(std::optional<qint64> seconds);
+    [[nodiscard]] bool hasTypedTtl() const;
+    void writeField(Act act);
+    void startRenewal();
     void ended(Act act, const WriteOutcome &outcome);
     void renewalEnded(Renewal::End end, const WriteOutcome &outcome);
 
@@ -42,7 +54,10 @@ private:
     std::optional<Entry> m_entry;
     qint64 m_expires = 0; // as steadyNow(); 0 = never
     bool m_wasOverdue = false;
-    std::optional<qint64> m_usualSeconds; // as proposed, or as last written
+    std::optional<qint64> m_wholeSeconds; // as last found or written
+    QString m_proposal;                   // the text of the field, unless the user has changed it
+    Waiting m_waiting = Waiting::Nothing; // for m_finding
+    Call<std::optional<qint64>> m_finding;
     Call<WriteOutcome> m_writing;
 };
 

@@ -259,6 +259,7 @@ void TestDirectories::refreshingTellsNobody()
     f->store->setTimeToLive("/app/a", 600);
     openTimeToLive("/app/a");
     QTRY_VERIFY(f->isShown("timeToLiveRefresh"));
+    type("timeToLiveField", QStringLiteral("10 min")); // this store does not know whole TTLs
     f->click("timeToLiveRefresh");
     QTRY_COMPARE(writes(), 1);
     QVERIFY(lastPut().quiet);
@@ -280,6 +281,7 @@ void TestDirectories::refreshingGoesOnWhileTheKeyIsOpen()
     f->store->setTimeToLive("/app/a", 12);
     openTimeToLive("/app/a");
     QTRY_VERIFY(f->isShown("timeToLiveKeep"));
+    type("timeToLiveField", QStringLiteral("12 s"));
     f->find<QCheckBox>("timeToLiveKeep")->click();
     QTRY_VERIFY_WITH_TIMEOUT(writes() >= 2, 30'000); // at once, and after a third of it
     QVERIFY(f->store->entry("/app/a"));
@@ -297,6 +299,7 @@ void TestDirectories::refreshingStopsWhenTheKeyIsGone()
     f->store->setTimeToLive("/app/a", 3);
     openTimeToLive("/app/a");
     QTRY_VERIFY(f->isShown("timeToLiveKeep"));
+    type("timeToLiveField", QStringLiteral("3 s"));
     f->find<QCheckBox>("timeToLiveKeep")->click();
     QTRY_VERIFY(writes() >= 1);
     f->store->remove("/app/a");
@@ -310,6 +313,7 @@ void TestDirectories::refreshingStopsWhenTheSessionIsReadOnly()
     f->store->setTimeToLive("/app/a", 600);
     openTimeToLive("/app/a");
     QTRY_VERIFY(f->isShown("timeToLiveKeep"));
+    type("timeToLiveField", QStringLiteral("10 min"));
     f->find<QCheckBox>("timeToLiveKeep")->click();
     QTRY_VERIFY(writes() >= 1);
     f->session->setReadOnly(true);
@@ -338,6 +342,7 @@ void TestDirectories::anEditSurvivesARefresh()
     f->replaceText(QStringLiteral("mine"));
     QTRY_VERIFY(f->workspace->current().draft());
     f->click("timeToLiveOpen");
+    type("timeToLiveField", QStringLiteral("10 min"));
     f->click("timeToLiveRefresh");
     f->press(Qt::Key_Escape);
     QTRY_COMPARE(writes(), 1);
