@@ -16,6 +16,7 @@
 #include "core/query/query.h"
 #include "core/query/querytally.h"
 #include "core/session/link.h"
+#include "core/transfer/directoryttls.h"
 #include "core/transfer/exportlines.h"
 #include "core/transfer/keysource.h"
 #include "ui/text/format.h"
@@ -131,7 +132,7 @@ private:
             if (*part && m_fields)
                 return printFields(*part);
             if (*part)
-                return print(textOf(**part), [this] { readNext(); });
+                return print(textOf(*part), [this] { readNext(); });
             m_console.markIncomplete(unreadValuesText(m_keys->facts().tally));
             m_source.searchOtherApi(m_search, [this] { print(lastLine(), [this] { finishWithNotes(); }); });
         });
@@ -143,7 +144,7 @@ private:
             return m_output == FindOutput::Count ? QByteArray::number(m_matches) + '\n' : QByteArray();
         const QByteArray line = m_heldLine.isEmpty() ? headOfJson() : m_heldLine;
         // Without its count, the file is known to be incomplete wherever it is read later.
-        return m_console.incompleteCauses().isEmpty() ? withKeyCount(line, m_matches) : line;
+        return m_console.incompleteCauses().isEmpty() ? withKeyCount(line, m_jsonLines) : line;
     }
 
     void printFields(const SharedPart &part)
@@ -156,11 +157,12 @@ private:
         });
     }
 
-    [[nodiscard]] QByteArray textOf(const SourcePart &part)
+    [[nodiscard]] QByteArray textOf(const SharedPart &found)
     {
+        const SourcePart &part = *found;
         m_matches += part.keys.size();
         if (m_output == FindOutput::Json)
-            return jsonOf(part);
+            return jsonOf(*m_ttlOwners.withDirectories(found));
         QByteArray text;
         const char end = m_output == FindOutput::Null ? '\0' : '\n';
         for (qsizetype i = 0; m_output != FindOutput::Count && i < part.keys.size(); ++i) {
@@ -192,6 +194,7 @@ private:
         QByteArray text = m_heldLine.isEmpty() ? headOfJson() : m_heldLine;
         for (qsizetype i = 0; i < part.keys.size(); ++i)
             appendKeyLine(text, part, i);
+        m_jsonLines += part.keys.size();
         m_heldLine = text.sliced(text.lastIndexOf('\n', -2) + 1);
         return text.chopped(m_heldLine.size());
     }
@@ -256,6 +259,8 @@ private:
     Call<QByteArray> m_formatting;
     qint64 m_matches = 0;
     int m_brokenKeys = 0; // printed keys that contain the output's separator: a line feed or a null byte
+    TtlOwners m_ttlOwners;
+    qint64 m_jsonLines = 0; // the matches, and the expiring v2 directories that contain them
     QByteArray m_heldLine;
 };
 

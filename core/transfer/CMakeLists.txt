@@ -11,6 +11,8 @@ etcdscope_room(
   copyrun.h
   copyvalidation.cpp
   copyvalidation.h
+  directoryttls.cpp
+  directoryttls.h
   exportformat.cpp
   exportformat.h
   exportlines.cpp

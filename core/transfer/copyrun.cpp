@@ -433,6 +433,11 @@ void CopyRun::write(WriteReview review, const std::vector<KeyPair> &pairs)
     if (const LinkSpeed link = m_to.store().linkSpeed(); link.isRemote && hasSeveralParts && !m_window)
         m_window = std::make_shared<UploadWindow>(link);
     m_writes->shareWindow(m_window);
+    // A key that overtook its directory would create it, without the TTL.
+    if (std::ranges::any_of(pairs, [](const KeyPair &pair) {
+            return pair.isTtlOwner || (pair.source.kind == Entry::Kind::Directory && pair.seconds > 0);
+        }))
+        m_writes->keepOrder();
     m_hasRested = false;
     m_writes->start();
 }

@@ -25,6 +25,7 @@ class JsonLines final : public ExportFormat
     {
         appendKeyLine(text, part, i);
     }
+    bool hasDirectories() const override { return true; }
 };
 
 class DecodedFormat : public ExportFormat
@@ -35,6 +36,7 @@ public:
     {
     }
 
+    bool hasDirectories() const override { return true; }
     DecodedExports decodedExports() const override { return m_decodedExports; }
 
 protected:

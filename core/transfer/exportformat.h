@@ -26,6 +26,8 @@ public:
     /// The start of the file. It has the same length whatever the counts are.
     [[nodiscard]] virtual QByteArray head(const SourceFacts &facts, const ExportCounts &counts) const = 0;
     virtual void append(QByteArray &text, const SourcePart &part, qsizetype i) = 0;
+    /// Whether the format has entries for directories. Otherwise keys get the TTLs of their directories.
+    [[nodiscard]] virtual bool hasDirectories() const { return false; }
     /// Of the keys that were appended so far.
     [[nodiscard]] virtual DecodedExports decodedExports() const { return {}; }
 };

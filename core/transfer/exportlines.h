@@ -11,7 +11,7 @@ namespace etcdscope {
 
 struct ExportCounts
 {
-    qint64 keys = 0;     ///< with empty directories
+    qint64 keys = 0;     ///< with the directories that have a line
     qint64 expiring = 0; ///< keys with a lease or a time to live
     qint64 bytes = 0;    ///< of the values
 };

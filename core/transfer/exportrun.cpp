@@ -3,6 +3,7 @@
 
 #include "core/base/onworker.h"
 #include "core/base/wholefile.h"
+#include "core/transfer/directoryttls.h"
 
 #include <QThreadPool>
 
@@ -15,8 +16,9 @@ namespace etcdscope {
 struct ExportRun::Writing
 {
     /// A null part ends the file.
-    Result<ExportCounts> write(SourceFacts facts, const SharedPart &part)
+    Result<ExportCounts> write(SourceFacts facts, const SharedPart &read)
     {
+        const SharedPart part = order.format->hasDirectories() ? owners.withDirectories(read) : read;
         facts.prefix = order.prefix;
         std::thread counting; // takes about as long as formatting, so it runs beside that
         if (part)
@@ -47,6 +49,7 @@ struct ExportRun::Writing
     Order order;
     std::optional<WholeFile::Writer> file;
     ExportCounts counts;
+    TtlOwners owners;
     ValueExit exit;
     std::atomic<bool> isDecided = false; // by whoever comes first: stop(), or giving the file its name
 };

@@ -2,6 +2,7 @@
 #include "core/transfer/filesource.h"
 
 #include "core/base/onworker.h"
+#include "core/transfer/directoryttls.h"
 #include "core/transfer/import/folderreader.h"
 #include "core/transfer/import/recognition.h"
 #include "core/transfer/import/repeatcheck.h"
@@ -34,8 +35,8 @@ struct FileSource::Reading
         while (!isFirst && key && part->keys.size() < partKeys && part->keys.byteSize() < partBytes &&
                !*isCancelled) {
             if (choice.import.lastWins) {
-                appendIfLast(*key, *part);
-                key = reader->next();
+                const ImportedKey last = *std::exchange(key, reader->next());
+                appendIfLast(last, *part);
                 continue;
             }
             const RepeatCheck::Verdict verdict = repeats->checkKey(*key);
@@ -45,11 +46,11 @@ struct FileSource::Reading
                              key->line,
                              repeats->lineOfFirstOccurrence(),
                              key->key});
+            const ImportedKey checked = *std::exchange(key, reader->next());
             if (verdict == RepeatCheck::Verdict::New)
-                append(*key, *part);
+                append(checked, *part);
             else
                 ++repeatedKeys;
-            key = reader->next();
         }
         if (reader->fault())
             return fail({.cause = TransferFailure::Cause::Import,
@@ -112,14 +113,22 @@ struct FileSource::Reading
             append(one, part);
     }
 
-    static void append(const ImportedKey &one, SourcePart &part)
+    /// `key` is already the key after `one`.
+    void append(const ImportedKey &one, SourcePart &part)
     {
+        if (one.isDirectory && one.seconds != 0) {
+            ttls.addDirectory({.key = one.key, .kind = Entry::Kind::Directory, .timeToLive = one.seconds});
+            if (key && key->key != one.key && key->key.startsWith(one.key)) {
+                ++filledDirectories;
+                return;
+            }
+        }
         if (one.lacksValue)
             part.withoutValue.push_back(part.keys.size());
         part.keys.append(
             one.key, one.value,
             {.kind = one.isDirectory ? Entry::Kind::Directory : Entry::Kind::Value, .lease = one.lease});
-        part.seconds.push_back(one.seconds);
+        ttls.appendSeconds(part, one.seconds);
     }
 
     void takeFacts()
@@ -135,7 +144,8 @@ struct FileSource::Reading
         facts.prefix = head.prefix;
         facts.completeness = std::max(head.completeness, facts.import.head.completeness);
         const qint64 announced = facts.import.isPartial ? -1 : facts.import.head.keys;
-        facts.keys = announced < 0 ? -1 : std::max<qint64>(announced - repeatedKeys - replacedKeys, 0);
+        const qint64 inNoPart = repeatedKeys + replacedKeys + filledDirectories;
+        facts.keys = announced < 0 ? -1 : std::max<qint64>(announced - inNoPart, 0);
     }
 
     [[nodiscard]] QByteArray stampNow() const
@@ -167,6 +177,8 @@ struct FileSource::Reading
     std::optional<ImportedKey> key; // read, and in no part yet
     std::optional<ImportFacts> ahead;
     std::optional<RepeatCheck> repeats;
+    InheritedTtls ttls;
+    qint64 filledDirectories = 0; // they are in the file only for their TTLs
     qint64 repeatedKeys = 0;
     std::vector<bool> isReplaced; // with ImportChoice::lastWins, for each key of the file
     size_t passedKeys = 0;

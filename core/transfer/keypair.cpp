@@ -30,7 +30,8 @@ bool CopyChoices::allows(KeyPair::Sort sort) const
 {
     using Sort = KeyPair::Sort;
     return sort == Sort::Plain || (sort == Sort::Directory && keepsDirectories) ||
-           (sort == Sort::Expiring && expiring != Expiring::LeaveOut) ||
+           ((sort == Sort::Expiring || sort == Sort::InExpiringDirectory) &&
+            expiring != Expiring::LeaveOut) ||
            (sort == Sort::OnlyExpiry && expiring == Expiring::SameTime) ||
            (sort == Sort::Ended && expiring == Expiring::Forever);
 }
@@ -44,12 +45,14 @@ Write CopyChoices::writeOf(const KeyPair &pair) const
 {
     const TimeToLive time = pair.seconds > 0 && expiring == Expiring::SameTime ? TimeToLive::of(pair.seconds)
                                                                                : TimeToLive::none();
-    if (pair.source.kind == Entry::Kind::Directory && pair.sort != KeyPair::Sort::Directory)
-        return Write::makeDirectory(pair.name, time);
-    if (pair.there && pair.there->lease == 0 && !pair.there->timeToLive && time.seconds <= 0)
+    const bool isDirectory =
+        pair.source.kind == Entry::Kind::Directory && pair.sort != KeyPair::Sort::Directory;
+    if (!isDirectory && pair.there && pair.there->lease == 0 && !pair.there->timeToLive && time.seconds <= 0)
         return Write::save(*pair.there, pair.source.value);
-    Write write = Write::create(pair.name, pair.source.value, LeaseChoice::detach(), time);
+    Write write = isDirectory ? Write::makeDirectory(pair.name, time)
+                              : Write::create(pair.name, pair.source.value, LeaseChoice::detach(), time);
     write.expected = pair.there;
+    write.hadExpiry = time.seconds > 0 && pair.source.lease == 0; // a v2 key has only the time left
     return write;
 }
 

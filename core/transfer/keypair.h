@@ -29,13 +29,17 @@ struct KeyPair
         Directory, ///< an empty one, for a destination without directories
         /// Like Expiring, and the destination has the same value for ever. So only its expiry can be copied.
         OnlyExpiry,
+        InExpiringDirectory, ///< it has no TTL of its own, and expires with a v2 directory
+        /// The destination has this directory with another TTL. A copy never changes that, because the TTL
+        /// would delete whatever else the directory has.
+        ExistingDirectory,
     };
     static constexpr size_t standings = 5;
-    static constexpr size_t sorts = 5;
+    static constexpr size_t sorts = 7;
 
     Entry source;
-    qint64 seconds = 0;              ///< as SourcePart::seconds
-    QByteArray name = {};            ///< in the destination
+    qint64 seconds = 0;   ///< as SourcePart::seconds; only the key's own, if the destination has directories
+    QByteArray name = {}; ///< in the destination
     std::optional<Entry> there = {}; ///< as the destination has it
     Standing standing = Standing::New;
     Sort sort = Sort::Plain;
@@ -47,6 +51,7 @@ struct KeyPair
     bool hasOtherExpiry = false;
     /// The source has only the name, and the destination a value. The pair counts as the Same.
     bool keepsValue = false;
+    bool isTtlOwner = false; ///< a directory that is added to the keys of the source, see TtlOwners
 };
 
 /// How both values of a pair are read. `formats` are those of the survey's source and destination.
@@ -105,7 +110,9 @@ public:
     {
         ++m_counts[size_t(pair.standing)][size_t(pair.sort)];
         m_keptValues += pair.keepsValue;
+        m_ttlOwners += pair.isTtlOwner;
     }
+    [[nodiscard]] qint64 ttlOwners() const { return m_ttlOwners; }   ///< see KeyPair::isTtlOwner
     [[nodiscard]] qint64 keptValues() const { return m_keptValues; } ///< see KeyPair::keepsValue
     [[nodiscard]] qint64 of(KeyPair::Standing standing) const;
     [[nodiscard]] qint64 of(KeyPair::Standing standing, KeyPair::Sort sort) const
@@ -117,6 +124,7 @@ public:
 private:
     std::array<std::array<qint64, KeyPair::sorts>, KeyPair::standings> m_counts{};
     qint64 m_keptValues = 0;
+    qint64 m_ttlOwners = 0;
 };
 
 } // namespace etcdscope

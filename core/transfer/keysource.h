@@ -12,6 +12,7 @@
 
 #include <QBitArray>
 #include <QByteArrayList>
+#include <QHash>
 #include <QObject>
 #include <QString>
 
@@ -80,7 +81,7 @@ struct SourceFacts
 };
 
 /// Some keys of a source. The only directories among them are empty ones. A key in a directory with a time
-/// to live has that time, unless its own is shorter.
+/// to live has that time in `seconds`, unless its own is shorter. TtlOwners tells the two apart again.
 struct SourcePart
 {
     static constexpr qint64 ended = -1; ///< the key's lease does not exist any more
@@ -94,7 +95,17 @@ struct SourcePart
     bool mayLackLeases = false;  ///< of a damaged database, where `ended` may be a lease that is lost
     /// With SourceChoice::findsAppProblems: what FormatRules::withAppProblems() needs for these keys.
     std::shared_ptr<const StoredAppProblems> appProblems = {};
+    /// The v2 directories that have a TTL and contain keys of this part, by their names.
+    QHash<QByteArray, Entry> expiringDirectories = {};
+    /// As `seconds`, but without the TTLs of `expiringDirectories`. It has only the keys in those.
+    QHash<QByteArray, qint64> ownSeconds = {};
 
+    /// The TTL of key `i` itself, as `seconds`.
+    [[nodiscard]] qint64 ownSecondsOf(qsizetype i) const
+    {
+        return ownSeconds.value(QByteArray::fromRawData(keys.key(i).data(), keys.key(i).size()),
+                                seconds[size_t(i)]);
+    }
     /// Call it on a worker when the values leave the program.
     void passThrough(ValueExit &exit, const FormatRules &rules) const;
     /// Whether the key has a lease of which the source knows nothing, not even that it has ended.

@@ -247,6 +247,8 @@ SharedPart MatchingSource::matchingKeysOf(const Waiting &one) const
     const auto wanted = std::make_shared<SourcePart>();
     wanted->mayLackLeases = all.mayLackLeases;
     wanted->appProblems = one.appProblems;
+    wanted->expiringDirectories = all.expiringDirectories;
+    wanted->ownSeconds = all.ownSeconds;
     for (qsizetype i = 0; i < all.keys.size(); ++i) {
         if (verdicts[std::size_t(i)] != QueryVerdict::Yes) {
             if (m_choice.listsLeftOut && m_pass != Pass::Values)

@@ -32,17 +32,20 @@ bool fitsStore(const KeyPair &pair, const StoreFeatures &features)
            !path.contains("/./") && !path.contains("/../");
 }
 
-KeyPair::Sort sortOf(const KeyPair &pair, const StoreFeatures &features)
+/// `seconds` includes the TTLs of the directories above the key.
+KeyPair::Sort sortOf(const KeyPair &pair, qint64 seconds, const StoreFeatures &features)
 {
     using enum KeyPair::Sort;
     if (pair.source.kind == Entry::Kind::Directory && !features.explicitDirectories)
         return Directory;
-    return pair.seconds == 0 ? Plain : pair.seconds == SourcePart::ended ? Ended : Expiring;
+    if (seconds <= 0)
+        return seconds == 0 ? Plain : Ended;
+    return pair.seconds == 0 ? InExpiringDirectory : Expiring;
 }
 
 bool hasOtherExpiry(const KeyPair &pair, const StoreFeatures &destination)
 {
-    // Between two v2 stores, the time to live of a directory above the key is only known of the source.
+    // Exports up to release 1.5.0 have the TTL of a v2 directory on its keys, so a file proves no difference.
     if (destination.explicitDirectories && pair.seconds > 0 && pair.source.lease == 0 &&
         !pair.source.timeToLive)
         return false;
@@ -129,15 +132,21 @@ void Pairing::pair(const SourcePart &part)
         const bool wasPassed = m_passed++ < m_skipped;
         if ((wasPassed && !m_pairsSkipped) || !part.keys.key(i).startsWith(m_mapping.from))
             continue;
-        KeyPair &pair = pairs->emplace_back(KeyPair{part.keys.entry(i), part.seconds[size_t(i)]});
-        pair.name = m_mapping.from == m_mapping.to
-                        ? pair.source.key
-                        : m_mapping.to + pair.source.key.sliced(m_mapping.from.size());
+        qint64 seconds = part.seconds[size_t(i)];
+        if (features.explicitDirectories) {
+            seconds = part.ownSecondsOf(i);
+            for (KeyPair &directory : pairsOfTtlOwners(part, i, wasPassed)) {
+                names.push_back(directory.name);
+                pairs->push_back(std::move(directory));
+            }
+        }
+        KeyPair &pair = pairs->emplace_back(KeyPair{part.keys.entry(i), seconds});
+        pair.name = mappedName(pair.source.key);
         if (part.keys.at(i).expires != 0)
             pair.source.timeToLive = pair.seconds;
         pair.wasPassed = wasPassed;
         pair.keepsValue = std::ranges::binary_search(part.withoutValue, i); // until judge() knows better
-        pair.sort = sortOf(pair, features);
+        pair.sort = sortOf(pair, part.seconds[size_t(i)], features);
         if (fitsStore(pair, features))
             names.push_back(pair.name);
         else
@@ -156,6 +165,31 @@ void Pairing::pair(const SourcePart &part)
             emit paired(*pairs);
         });
     });
+}
+
+QByteArray Pairing::mappedName(const QByteArray &key) const
+{
+    return m_mapping.from == m_mapping.to ? key : m_mapping.to + key.sliced(m_mapping.from.size());
+}
+
+/// A directory is no part of the copy if it lies above the prefix, or if its new name is no directory.
+std::vector<KeyPair> Pairing::pairsOfTtlOwners(const SourcePart &part, qsizetype i, bool wasPassed)
+{
+    std::vector<KeyPair> pairs;
+    for (const Entry &directory : m_ttlOwners.takeDirectoriesAbove(part, i)) {
+        if (!directory.key.startsWith(m_mapping.from))
+            continue;
+        const StoreFeatures features = m_destination->store().features();
+        KeyPair pair{.source = directory,
+                     .seconds = directory.timeToLive.value_or(0),
+                     .name = mappedName(directory.key),
+                     .wasPassed = wasPassed,
+                     .isTtlOwner = true};
+        pair.sort = sortOf(pair, directory.timeToLive.value_or(part.seconds[size_t(i)]), features);
+        if (fitsStore(pair, features))
+            pairs.push_back(std::move(pair));
+    }
+    return pairs;
 }
 
 Call<void> Pairing::askLeases(const std::vector<Entry> &found)
@@ -238,6 +272,8 @@ void Pairing::judge(std::vector<KeyPair> &pairs, const std::vector<Entry> &found
                             ? Same
                         : there->modRevision > m_mapping.unchangedSince.value ? Conflicting
                                                                               : Changed;
+        if (pair.standing != Same && there->kind == Entry::Kind::Directory)
+            pair.sort = KeyPair::Sort::ExistingDirectory;
     }
 }
 

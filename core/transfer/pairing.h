@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/transfer/directoryttls.h"
 #include "core/transfer/keypair.h"
 
 #include <QObject>
@@ -13,7 +14,8 @@
 namespace etcdscope {
 
 /// Reads a source part by part, and looks up each of its keys in a destination. It reads no other keys of
-/// the destination, unless they lie close between these. Destroying the object cancels its work.
+/// the destination, unless they lie close between these. A destination with directories also gets a pair for
+/// each expiring directory above these keys. Destroying the object cancels its work.
 class Pairing final : public QObject
 {
     Q_OBJECT
@@ -53,6 +55,8 @@ signals:
 private:
     void readPart();
     void pair(const SourcePart &part);
+    [[nodiscard]] QByteArray mappedName(const QByteArray &key) const;
+    [[nodiscard]] std::vector<KeyPair> pairsOfTtlOwners(const SourcePart &part, qsizetype i, bool wasPassed);
     [[nodiscard]] Call<std::vector<Entry>> lookUp(std::vector<QByteArray> names) const;
     [[nodiscard]] bool isDense(const std::vector<QByteArray> &names) const;
     [[nodiscard]] Call<void> askLeases(const std::vector<Entry> &found);
@@ -67,6 +71,7 @@ private:
     Position m_startedAt;
     qint64 m_passed = 0;
     QByteArrayList m_leftOut;
+    TtlOwners m_ttlOwners;
     bool m_pairsSkipped = false;
     bool m_ignoresSourceExpiry = false;
     std::map<qint64, qint64> m_granted; // by the leases of the destination, as SourcePart::seconds

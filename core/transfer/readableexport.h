@@ -13,7 +13,7 @@ namespace etcdscope {
 
 // Writes and parses the metadata in CSV and YAML exports that lets an import restore the exact bytes.
 
-/// The format name that an export writes for an empty v2 directory.
+/// The format name that an export writes for a v2 directory.
 inline constexpr char directoryFormatName[] = "Directory";
 inline constexpr char yamlHeadStart[] = R"(# {"format":"etcdscope-export")";
 /// The second line of a YAML export. It marks an export whose keys have YamlNote comments; old ones lack it.

@@ -8,6 +8,7 @@
 #include "core/query/query.h"
 #include "core/store/leases.h"
 #include "core/store/salvagedstore.h"
+#include "core/transfer/directoryttls.h"
 
 #include <QCryptographicHash>
 
@@ -39,25 +40,25 @@ Parts partsOfListings(const std::vector<EntryBatch> &listings)
     all.erase(std::ranges::unique(all, std::equal_to(), keyOf).begin(), all.end());
 
     Parts parts;
-    std::vector<std::pair<QByteArrayView, qint64>> expiring; // directories above the key, with their ends
+    InheritedTtls ttls;
     const qint64 now = steadyNow();
     for (size_t i = 0; i < all.size(); ++i) {
         const QByteArrayView key = keyOf(all[i]);
         const EntryBatch::Item &item = all[i].first->at(all[i].second);
-        while (!expiring.empty() && !key.startsWith(expiring.back().first))
-            expiring.pop_back();
-        const qint64 above = expiring.empty() ? 0 : expiring.back().second;
-        const qint64 end =
-            above == 0 || item.expires == 0 ? above + item.expires : std::min(above, item.expires);
-        if (item.kind == Entry::Kind::Directory && end != 0)
-            expiring.emplace_back(key, end);
+        const qint64 seconds =
+            item.expires == 0 ? 0 : std::max<qint64>(1, (item.expires - now + 999) / 1'000);
+        if (item.kind == Entry::Kind::Directory && seconds != 0) {
+            Entry directory = all[i].first->entry(all[i].second);
+            directory.timeToLive = seconds;
+            ttls.addDirectory(directory);
+        }
         if (item.kind == Entry::Kind::Directory &&
             (key.size() <= 1 || (i + 1 < all.size() && keyOf(all[i + 1]).startsWith(key))))
             continue;
         if (parts.empty() || parts.back()->keys.size() == partKeys)
             parts.push_back(std::make_shared<SourcePart>());
         parts.back()->keys.append(key, all[i].first->value(all[i].second), item);
-        parts.back()->seconds.push_back(end == 0 ? 0 : std::max<qint64>(1, (end - now + 999) / 1'000));
+        ttls.appendSeconds(*parts.back(), seconds);
     }
     return parts;
 }

@@ -30,6 +30,8 @@ Write writeOfDifference(const KeyPair &pair, bool isForSource)
         write.lease = LeaseChoice::detach();
         write.timeToLive = seconds > 0 ? TimeToLive::of(seconds) : TimeToLive::none();
     }
+    if (write.isDirectory())
+        write.wanted = Write::Wanted::Unchanged;
     return write;
 }
 
@@ -213,7 +215,8 @@ CopyTotals Survey::totals(const CopyChoices &choices) const
         (standing == KeyPair::Standing::New ? totals.created : totals.overwritten) += keys;
         if (choices.expiring == CopyChoices::Expiring::SameTime)
             totals.madeExpiring += withNewExpiry;
-        if (choices.expiring == CopyChoices::Expiring::Forever || sort == Sort::Plain)
+        if (choices.expiring == CopyChoices::Expiring::Forever || sort == Sort::Plain ||
+            sort == Sort::InExpiringDirectory)
             totals.madePermanent += expiringThere;
     };
     if (!choices.byHand.isEmpty()) {
@@ -261,7 +264,8 @@ void Survey::take(std::vector<KeyPair> &pairs)
     for (KeyPair &pair : pairs) {
         if (!isCounted(pair))
             continue;
-        passExpected(&pair.source.key);
+        if (!pair.isTtlOwner)
+            passExpected(&pair.source.key);
         if (m_pass == Pass::Destination && pair.there)
             pair = turnedPair(pair);
         else
@@ -307,6 +311,8 @@ void Survey::afterValidation(int maxPending, const std::function<void()> &next)
 /// neither side.
 bool Survey::isCounted(const KeyPair &pair) const
 {
+    if (m_extent == Extent::BothWays && pair.isTtlOwner && pair.seconds == 0) // only a copy needs it
+        return false;
     if (m_pass == Pass::Files)
         return m_wantedFiles.contains(pair.name);
     if (comparesFolder() && !m_selectedThere.isEmpty())

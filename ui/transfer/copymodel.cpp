@@ -116,6 +116,8 @@ QString CopyModel::whySkipped(const KeyPair &pair) const
         return {};
     if (pair.sort == KeyPair::Sort::Directory)
         return tr("skipped: empty directory");
+    if (pair.sort == KeyPair::Sort::ExistingDirectory)
+        return tr("skipped: an existing directory keeps its TTL");
     if (pair.sort != KeyPair::Sort::Ended)
         return tr("skipped: has a TTL");
     return m_facts.areLeasesUnknown ? tr("skipped: TTL unknown") : tr("skipped: lease ended");
@@ -140,12 +142,12 @@ ListCell CopyModel::changeOf(size_t item) const
     if (const QString reason = whySkipped(pair); !reason.isEmpty())
         return {.text = reason, .tone = Tone::Warning, .glyph = Glyph::Warning};
     const bool isConflict = pair.standing == KeyPair::Standing::Conflicting;
+    const bool isEmptyDirectory = pair.source.kind == Entry::Kind::Directory && !pair.isTtlOwner;
     QStringList parts{isConflict ? tr("conflict") : QString(),
                       pair.there ? valueChangeText({pair.name, pair.there->value, pair.source.value,
                                                     encodingOfPair(pair, m_formats)})
                                  : tr("new"),
-                      pair.source.kind == Entry::Kind::Directory ? tr("empty directory") : QString(),
-                      expiryChangeText(pair)};
+                      isEmptyDirectory ? tr("empty directory") : QString(), expiryChangeText(pair)};
     parts.removeAll(QString());
     const QString text = parts.join(QStringLiteral(" · "));
     if (isConflict)

@@ -467,7 +467,7 @@ void CopyPage::showNotes()
     if (counts.keptValues() > 0)
         sentences += tr("%Ln key(s) have no value in the file, and are left unchanged.", nullptr,
                         int(counts.keptValues()));
-    if (const qint64 outside = found.keysRead() - counts.all(); outside > 0)
+    if (const qint64 outside = found.keysRead() + counts.ttlOwners() - counts.all(); outside > 0)
         sentences += tr("%Ln key(s) without this prefix are skipped.", nullptr, int(outside));
     sentences.removeAll(QString());
     m_effect->setText(sentences.join(u' '));

@@ -103,11 +103,11 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices, c
                          : tr("%Ln key(s) will get the same TTL.", nullptr, int(expiring));
     if (choices.expiring == Expiring::SameTime && ended > 0 && !survey.sourceFacts().mayLackTtls())
         sentences += tr("%Ln key(s) whose lease has ended will be skipped.", nullptr, int(ended));
-    if (choices.expiring != Expiring::SameTime && expiring + ended > 0)
-        sentences +=
-            choices.expiring == Expiring::Forever
-                ? tr("%Ln expiring key(s) will be copied without a TTL.", nullptr, int(expiring + ended))
-                : tr("%Ln expiring key(s) will be skipped.", nullptr, int(expiring + ended));
+    const qint64 temporary = expiring + ended + totals.wantedOf(Sort::InExpiringDirectory);
+    if (choices.expiring != Expiring::SameTime && temporary > 0)
+        sentences += choices.expiring == Expiring::Forever
+                         ? tr("%Ln expiring key(s) will be copied without a TTL.", nullptr, int(temporary))
+                         : tr("%Ln expiring key(s) will be skipped.", nullptr, int(temporary));
     if (survey.choice().file.isEmpty() && !survey.choice().at.isValid() && totals.taken() > 0)
         sentences += tr("The source has no history, so changes made after the preview are copied too.");
     if (const int conflicts = int(counts.of(KeyPair::Standing::Conflicting)); conflicts > 0)
@@ -116,6 +116,11 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices, c
                         nullptr, conflicts);
     if (overwritten > 0 && mayHideConflicts(survey))
         sentences += tr("The cluster may have newer values than the import.");
+    const qint64 existingDirectories = counts.of(KeyPair::Standing::Changed, Sort::ExistingDirectory) +
+                                       counts.of(KeyPair::Standing::Conflicting, Sort::ExistingDirectory);
+    if (existingDirectories > 0)
+        sentences += tr("An existing directory keeps its own TTL, or none. To change that, use Set TTL on "
+                        "the Keys page.");
     if (directories > 0)
         sentences += choices.keepsDirectories
                          ? tr("%Ln empty directories will become keys.", nullptr, int(directories))

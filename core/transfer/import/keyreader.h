@@ -17,7 +17,7 @@ struct ImportedKey
 
     QByteArray key = {};
     QByteArray value = {};
-    bool isDirectory = false; ///< an empty v2 directory; its key ends with '/'
+    bool isDirectory = false; ///< a v2 directory that is empty or has a TTL; its key ends with '/'
     qint64 lease = 0;
     qint64 seconds = 0;      ///< the TTL; 0 = none; -1 = the lease has expired or is unknown
     qint64 line = 0;         ///< the line in which the key begins, from 1; 0 for a folder

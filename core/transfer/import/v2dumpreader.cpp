@@ -26,9 +26,8 @@ private:
     struct Node
     {
         JsonRecord record;
-        qint64 number = 0;       ///< the node's position in the file, counted from 0
-        qint64 inherited = 0;    ///< the shortest time to live of the directories above
-        qint64 secondsBelow = 0; ///< the TTL that this node's children inherit
+        qint64 number = 0;           ///< the node's position in the file, counted from 0
+        qint64 announcedSeconds = 0; ///< the TTL with which the directory was returned before its children
         bool isInNodes = false;
         bool hasChildren = false;
     };
@@ -41,7 +40,13 @@ private:
                     break;
                 enterNode();
             } else if (m_json.next()) {
-                m_open.back().isInNodes ? enterNode() : readMember(m_open.back());
+                Node &node = m_open.back();
+                std::optional<ImportedKey> directory;
+                if (node.isInNodes && !node.hasChildren)
+                    directory = announceDirectory(node);
+                node.isInNodes ? enterNode() : readMember(node);
+                if (directory)
+                    return directory;
             } else if (m_open.back().isInNodes) {
                 m_open.back().isInNodes = false;
             } else {
@@ -56,12 +61,11 @@ private:
 
     void enterNode()
     {
-        const qint64 inherited = m_open.empty() ? 0 : m_open.back().secondsBelow;
         if (!m_open.empty())
             m_open.back().hasChildren = true;
         const JsonRecord record(m_json, {"key", "value", "dir", "ttl", "expiration"},
                                 {"action", "prevNode", "createdIndex", "modifiedIndex"});
-        m_open.push_back({record, m_nodes++, inherited, inherited});
+        m_open.push_back({record, m_nodes++});
         m_open.back().record.begin();
     }
 
@@ -71,13 +75,20 @@ private:
             enterNode();
         } else if (m_json.name() == "nodes") {
             node.isInNodes = enterList();
-            const bool isLate = node.record.find("expiration") && !node.record.find("ttl");
-            node.secondsBelow = isLate ? shorterTtl(node.inherited, findTtlListedAfterChildren(node.number))
-                                       : effectiveTtlOf(node);
             proposePrefix(node.record.find("key") ? directoryKey(node) : QByteArray());
         } else {
             node.record.readCurrentMember();
         }
+    }
+
+    /// Returns a directory that has a TTL. It must be created before its children, so it comes first.
+    std::optional<ImportedKey> announceDirectory(Node &node)
+    {
+        JsonRecord &record = node.record;
+        const bool isLate = record.find("ttl") ? !record.find("key") : record.find("expiration") != nullptr;
+        const ImportedKey directory = isLate ? findLateDirectory(node.number) : directoryOfNode(node);
+        node.announcedSeconds = directory.seconds;
+        return directory.seconds == 0 ? std::nullopt : std::optional(directory);
     }
 
     std::optional<ImportedKey> keyOf(Node &node)
@@ -86,14 +97,14 @@ private:
         ImportedKey key{.key = record.text("key"),
                         .value = record.text("value"),
                         .isDirectory = record.text("dir") == "true",
-                        .seconds = effectiveTtlOf(node),
+                        .seconds = ttlOfNode(node),
                         .line = record.line()};
         static_cast<void>(record.find("expiration"));
         recordUnusedMembers(record.unused());
-        if (node.hasChildren && key.seconds != node.secondsBelow) {
+        if (node.hasChildren && key.seconds != node.announcedSeconds) {
             if (!m_isScout)
                 return record.fail(ImportFault::Cause::BadMember, "ttl");
-            m_lateSeconds[node.number] = key.seconds;
+            m_lateDirectories[node.number] = directoryOfNode(node);
         }
         if (node.hasChildren || (key.isDirectory && directoryKey(node) == "/"))
             return std::nullopt;
@@ -112,25 +123,28 @@ private:
         return key.endsWith('/') ? key : key + '/';
     }
 
-    static qint64 shorterTtl(qint64 one, qint64 other)
+    static ImportedKey directoryOfNode(Node &node)
     {
-        return one == 0 ? other : other == 0 ? one : std::min(one, other);
+        return {.key = directoryKey(node),
+                .isDirectory = true,
+                .seconds = ttlOfNode(node),
+                .line = node.record.line()};
     }
 
-    static qint64 effectiveTtlOf(Node &node)
+    static qint64 ttlOfNode(Node &node)
     {
         const JsonRecord::Member *const ttl = node.record.find("ttl");
         if (!ttl)
-            return node.inherited;
+            return 0;
         const std::optional<qint64> seconds = wholeJsonNumber(ttl->text);
         if (!seconds || *seconds > maxTtl)
             node.record.fail(causeOfBadTtl(ttl->text, ImportFault::Cause::BadMember), "ttl");
-        return shorterTtl(node.inherited, seconds > 0 ? *seconds : ended);
+        return seconds > 0 ? *seconds : ended;
     }
 
-    /// Returns the TTL of a directory whose "ttl" member comes after its "nodes", as `jq -S` sorts them. The
-    /// children inherit that TTL, so the first call reads the whole file with a second reader.
-    qint64 findTtlListedAfterChildren(qint64 node)
+    /// Returns a directory whose "ttl" or "key" member comes after its "nodes", as `jq -S` sorts the TTL. The
+    /// first call reads the whole file with a second reader.
+    ImportedKey findLateDirectory(qint64 node)
     {
         if (!m_hasScouted) {
             V2DumpReader scout(m_path, m_facts.used, true);
@@ -139,16 +153,16 @@ private:
             }
             if (scout.fault())
                 m_json.fail(*scout.fault());
-            m_lateSeconds.swap(scout.m_lateSeconds);
+            m_lateDirectories.swap(scout.m_lateDirectories);
             m_hasScouted = true;
         }
-        const auto found = m_lateSeconds.find(node);
-        return found == m_lateSeconds.end() ? 0 : found->second;
+        const auto found = m_lateDirectories.find(node);
+        return found == m_lateDirectories.end() ? ImportedKey() : found->second;
     }
 
     std::deque<Node> m_open;
     qint64 m_nodes = 0;
-    std::map<qint64, qint64> m_lateSeconds; // the results of findTtlListedAfterChildren(), by Node::number
+    std::map<qint64, ImportedKey> m_lateDirectories; // the results of findLateDirectory(), by Node::number
     bool m_hasScouted;
     const bool m_isScout;
 };

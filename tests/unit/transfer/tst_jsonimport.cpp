@@ -206,6 +206,13 @@ private slots:
             "{'action':'get','node':{'dir':true,'expiration':'x','key':'/d','nodes':[{'key':'/d/"
             "a','value':'1'}],'ttl':60}}",
             V2Dump, "/d/a=1@60;");
+        row("v2 with the name last",
+            "{'action':'get','node':{'dir':true,'ttl':60,'nodes':[{'key':'/d/a','value':'1'}],'key':'/d'}}",
+            V2Dump, "/d/a=1@60;");
+        row("directory with a TTL",
+            head("/", 4) + "{'key':'/d/','directory':true,'ttl':60}{'key':'/d/a','value':'1'}"
+                           "{'key':'/d/b','value':'2','ttl':5}{'key':'/dd','value':'3'}",
+            Export, "/d/a=1@60;/d/b=2@5;/dd=3;");
         row("v2 with a remark", "{'remark':1,'node':{'key':'/a','value':'1','modifiedIndex':4}}", V2Dump,
             "/a=1;");
         row("etcdctl with a remark", answer(a, ",'remark':1"), EtcdctlJson, "/s/a=1;");
