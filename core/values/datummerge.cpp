@@ -4,8 +4,10 @@
 #include "core/values/merge.h"
 #include "core/values/notation.h"
 
+#include <algorithm>
 #include <limits>
 #include <map>
+#include <span>
 
 namespace etcdscope {
 
@@ -79,6 +81,31 @@ MergedDatum mergeMaps(const Datum &base, const Datum &mine, const Datum &theirs,
     return merged;
 }
 
+std::span<const Datum> itemsIn(const Datum &list, LineRange range)
+{
+    return std::span(list.items).subspan(size_t(range.first), size_t(range.count));
+}
+
+/// Merges the case that one side has edited maps in a list, and the other has added or removed their
+/// neighbours. Returns `other` with the edits, or std::nullopt if this is another case.
+std::optional<std::vector<Datum>> withEditedMaps(std::span<const Datum> base, std::span<const Datum> edited,
+                                                 std::span<const Datum> other)
+{
+    constexpr size_t maxItems = 1'000; // the search is quadratic
+    if (edited.size() != base.size() || base.size() > maxItems)
+        return std::nullopt;
+    std::vector<Datum> items(other.begin(), other.end());
+    for (size_t i = 0; i < base.size(); ++i) {
+        if (edited[i] == base[i])
+            continue;
+        if (base[i].kind != Datum::Kind::Map || std::ranges::count(base, base[i]) != 1 ||
+            std::ranges::count(other, base[i]) != 1 || std::ranges::count(other, edited[i]) != 0)
+            return std::nullopt;
+        items[size_t(std::ranges::find(other, base[i]) - other.begin())] = edited[i];
+    }
+    return items;
+}
+
 MergedDatum mergeItems(const Datum &base, const Datum &mine, const Datum &theirs, MergeSide preferred)
 {
     const auto lines = [](const Datum &list) {
@@ -99,6 +126,16 @@ MergedDatum mergeItems(const Datum &base, const Datum &mine, const Datum &theirs
                 items.push_back(mergePart(base.items[chunk.base.first + i], mine.items[chunk.mine.first + i],
                                           theirs.items[chunk.theirs.first + i], preferred, merged.isWhole));
             continue;
+        }
+        if (isConflict) {
+            const auto inBase = itemsIn(base, chunk.base);
+            const auto inMine = itemsIn(mine, chunk.mine);
+            const auto inTheirs = itemsIn(theirs, chunk.theirs);
+            if (const auto both = inMine.size() == inBase.size() ? withEditedMaps(inBase, inMine, inTheirs)
+                                                                 : withEditedMaps(inBase, inTheirs, inMine)) {
+                items.insert(items.end(), both->begin(), both->end());
+                continue;
+            }
         }
         merged.isWhole &= !isConflict;
         const MergeSide changed = chunk.kind == MergeKind::Theirs ? MergeSide::Theirs : MergeSide::Mine;
