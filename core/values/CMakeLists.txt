@@ -138,6 +138,12 @@ etcdscope_room(
   textconversion.h
   textmasks.cpp
   textmasks.h
+  textmembers.cpp
+  textmembers.h
+  textmerge.cpp
+  textmerge.h
+  textoutline.cpp
+  textoutline.h
   textreader.cpp
   textreader.h
   textsearch.cpp

@@ -5,6 +5,7 @@
 #include "core/values/datummerge.h"
 #include "core/values/encryption.h"
 #include "core/values/textconversion.h"
+#include "core/values/textmerge.h"
 #include "core/values/valuemerge.h"
 
 #include <algorithm>
@@ -101,13 +102,10 @@ Conflicts findConflicts(const QByteArray &base, const QByteArray &mine, const QB
             return opaqueConflicts(values);
         side = *text;
     }
-    found.merge = mergeTexts(texts[0], texts[1], texts[2], used);
-    for (MergeChunk &chunk : found.merge.chunks) {
-        if (members && (chunk.kind == MergeKind::Mine || chunk.kind == MergeKind::Theirs)) {
-            chunk.kind = MergeKind::Conflict;
-            ++found.merge.conflicts;
-        }
-    }
+    found.merge = members || !isText ? mergeOf(texts[0], texts[1], texts[2])
+                                     : mergeTexts(texts[0], texts[1], texts[2], used);
+    if (members)
+        found.merge = withChangesAsConflicts(std::move(found.merge));
     if (!automatic.isWhole && found.merge.conflicts == 0) // the text shows no conflict: choose a whole side
         return opaqueConflicts(values);
     found.mergedChanges = int(std::ranges::count_if(automatic.shown.chunks, [](const MergeChunk &chunk) {

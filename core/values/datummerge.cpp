@@ -4,16 +4,18 @@
 #include "core/values/merge.h"
 #include "core/values/notation.h"
 
+#include <QHashFunctions>
+
 #include <algorithm>
 #include <limits>
-#include <map>
 #include <span>
+#include <unordered_map>
 
 namespace etcdscope {
 
 namespace {
 
-using MembersByName = std::map<QByteArray, const Datum *>;
+using MembersByName = std::unordered_map<QByteArray, const Datum *>;
 
 template<class T> T pickSide(MergeSide side, T base, T mine, T theirs)
 {

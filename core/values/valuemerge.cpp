@@ -2,13 +2,10 @@
 #include "core/values/valuemerge.h"
 
 #include "core/kubernetes/valuemarks.h"
-#include "core/values/configline.h"
 #include "core/values/datummerge.h"
 #include "core/values/encryption.h"
-#include "core/values/syntaxdetection.h"
+#include "core/values/textmerge.h"
 #include "core/values/valuetext.h"
-
-#include <QStringList>
 
 #include <algorithm>
 #include <array>
@@ -50,61 +47,10 @@ void agreeWithMembers(Merge &merge, bool isWhole)
             }
         }
     }
-    if (!isWhole && std::ranges::count(chunks, MergeKind::Conflict, &MergeChunk::kind) == 0) {
-        for (MergeChunk &chunk : chunks) {
-            if (chunk.kind == MergeKind::Mine || chunk.kind == MergeKind::Theirs)
-                chunk.kind = MergeKind::Conflict;
-        }
-    }
     merge.conflicts = int(std::ranges::count(chunks, MergeKind::Conflict, &MergeChunk::kind));
     merge.chunks = std::move(chunks);
-}
-
-/// Returns for each line what stands before its value. It is empty for a part of a value of several lines,
-/// and differs for a line without a line end, which nothing may follow.
-QStringList settingNames(const MergeText &text, TextSyntax syntax)
-{
-    QStringList names;
-    ConfigState state;
-    for (qsizetype i = 0; i < text.lines.size(); ++i) {
-        const QString line = QString::fromUtf8(text.line(i)).remove(u'\r').remove(u'\n');
-        const bool isContinued = state.nesting() > 0;
-        state = scanConfigLine(line, syntax, state).after;
-        const QString name = line.section(u'=', 0, 0).section(u':', 0, 0).trimmed();
-        names += isContinued || state.nesting() > 0 ? QString()
-                                                    : name + (text.line(i).endsWith('\n') ? u'=' : u'.');
-    }
-    return names;
-}
-
-/// Makes a chunk of each line at the start and the end of a conflict that is the same setting on all sides.
-QList<MergeChunk> splitBySetting(MergeChunk rest, const std::array<QStringList, 3> &names)
-{
-    std::array<QList<MergeChunk>, 2> lines; // from the start, and from the end
-    for (const bool isAtEnd : {false, true}) {
-        const auto edge = [&](LineRange range) {
-            return LineRange{isAtEnd ? range.end() - 1 : range.first, 1};
-        };
-        while (rest.base.count > 0 && rest.mine.count > 0 && rest.theirs.count > 0) {
-            const MergeChunk line{rest.kind, edge(rest.base), edge(rest.mine), edge(rest.theirs)};
-            const QString &name = names[0][line.base.first];
-            if (name.isEmpty() || name != names[1][line.mine.first] || name != names[2][line.theirs.first])
-                break;
-            lines[isAtEnd] += line;
-            for (LineRange *const range : {&rest.base, &rest.mine, &rest.theirs})
-                *range = {range->first + (isAtEnd ? 0 : 1), range->count - 1};
-        }
-    }
-    if (rest.base.count + rest.mine.count + rest.theirs.count > 0)
-        lines[0] += rest;
-    return lines[0] + QList<MergeChunk>(lines[1].crbegin(), lines[1].crend());
-}
-
-ValueMerge mergeLines(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
-                      const Encoding &encoding)
-{
-    const Merge merge = mergeTexts(base, mine, theirs, encoding);
-    return {merge, mergedOverTheirs(merge), merge.conflicts == 0};
+    if (!isWhole && merge.conflicts == 0)
+        merge = withChangesAsConflicts(std::move(merge));
 }
 
 /// Sets `bytes` and `isWhole`, unless a side is invalid or the format cannot store the result.
@@ -128,8 +74,9 @@ ValueMerge mergeAsStored(const QByteArray &base, const QByteArray &mine, const Q
         encoding.format.isEmpty()
             ? decodeValue(base.isEmpty() ? mine : base, encoding, {.needsTree = false}).encoding
             : encoding;
-    ValueMerge merge = mergeLines(base, mine, theirs, used);
     const bool isPlainText = used.wrappers.isEmpty() && decoderOf(used.format).isText;
+    const Merge lines = isPlainText ? mergeTexts(base, mine, theirs, used) : mergeOf(base, mine, theirs);
+    ValueMerge merge{lines, mergedOverTheirs(lines), lines.conflicts == 0};
     const bool hasMembers = used.format == "json" || !decoderOf(used.format).isText;
     if (isPlainText && !hasMembers)
         return merge;
@@ -145,7 +92,8 @@ ValueMerge mergeAsStored(const QByteArray &base, const QByteArray &mine, const Q
     if (used.format == "binary" || !baseText || !myText || !theirText || (myText == baseText && mine != base))
         return merge;
 
-    merge.shown = mergeTexts(*baseText, *myText, *theirText, used);
+    merge.shown = hasMembers ? mergeOf(*baseText, *myText, *theirText)
+                             : mergeTexts(*baseText, *myText, *theirText, used);
     if (!hasMembers) { // a text in a wrapper
         if (!merge.isWhole && !merge.shown.binary && !theirs.isEmpty() && !mine.isEmpty()) {
             const EncodedValue both =
@@ -187,26 +135,6 @@ ValueMerge mergeEncrypted(const QByteArray &base, const QByteArray &mine, const 
 }
 
 } // namespace
-
-Merge mergeTexts(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
-                 const Encoding &encoding)
-{
-    Merge merge = mergeOf(base, mine, theirs);
-    const ValueDecoder &decoder = decoderOf(encoding.format);
-    if (merge.conflicts == 0 || merge.binary || !decoder.isText)
-        return merge;
-    const TextSyntax syntax = detectSyntax(encoding.key, base, decoder.syntax);
-    if (!isConfigSyntax(syntax) || syntax == TextSyntax::Xml)
-        return merge;
-    const std::array names{settingNames(merge.base, syntax), settingNames(merge.mine, syntax),
-                           settingNames(merge.theirs, syntax)};
-    for (const MergeChunk &chunk : std::exchange(merge.chunks, {}))
-        merge.chunks += chunk.kind == MergeKind::Conflict ? splitBySetting(chunk, names) : QList{chunk};
-    for (MergeChunk &chunk : merge.chunks)
-        chunk.kind = kindOf(merge, chunk);
-    merge.conflicts = int(std::ranges::count(merge.chunks, MergeKind::Conflict, &MergeChunk::kind));
-    return merge;
-}
 
 ValueMerge mergeValues(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
                        const Encoding &encoding)

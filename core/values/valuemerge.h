@@ -14,14 +14,11 @@ struct ValueMerge
     bool isWhole = false;  ///< `bytes` has all changes of both
 };
 
-/// Like mergeOf(), for the texts of values with this encoding. In .env, properties, INI and TOML, changes of
-/// neighbouring settings do not conflict.
-[[nodiscard]] Merge mergeTexts(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
-                               const Encoding &encoding);
-
-/// Merges texts by line, and JSON and binary formats by member. My changes are written into their value like
-/// an edit, so all other bytes stay theirs. If the format refuses that, `bytes` is mine and the changes count
-/// as conflicts. If mine or theirs is encrypted, so is `bytes`. Call it on a worker.
+/// Merges texts as mergeTexts() does, and JSON and binary formats by member. My changes are written into
+/// their value like an edit, so all other bytes stay theirs. If the format refuses that, `bytes` is mine and
+/// the changes count as conflicts. If mine or theirs is encrypted, so is `bytes`. Call it on a worker.
+///
+/// The result is a new value: a write of it must not be Write::isVerbatim.
 [[nodiscard]] ValueMerge mergeValues(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
                                      const Encoding &encoding = {});
 

@@ -26,4 +26,4 @@ etcdscope_tests(
   Qt6::Widgets)
 etcdscope_test_classes(ui_review CLASSES resolving promoting takingacross LABELS ui integration)
 etcdscope_test_classes(ui_review CLASSES writepaths appwrites reviewing LABELS ui integration)
-etcdscope_test_classes(ui_review CLASSES maskedsaving LABELS ui integration)
+etcdscope_test_classes(ui_review CLASSES maskedsaving mergedvalues LABELS ui integration)

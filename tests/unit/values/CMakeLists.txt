@@ -28,6 +28,7 @@ etcdscope_test_classes(
   secretrules
   fieldvalues
   textconversion
+  textmerge
   textreader
   textsearch
   valuedetector

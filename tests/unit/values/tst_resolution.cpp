@@ -87,7 +87,6 @@ private slots:
             {"Z=0\nY=0\nA=\"\nx=1\ny=1\n\"\n", "Z=0\nY=0\nA=\"\nx=2\ny=1\n\"\n",
              "Z=0\nY=0\nA=\"\nx=1\ny=3\n\"\n"},
             {"a.b=x\na.c=y\\\n d=1\n", "a.b=x\na.c=z\\\n d=1\n", "a.b=x\na.c=y\\\n d=3\n"},
-            {"A=1\nB=1", "A=1\nB=2", "A=1\nB=1\nC=3"},
             {"A=1\nB=1\n", "A=1\nB=1\nN=2\n", "A=1\nB=1\nN=3\n"},
             {"if (a) {\nx=1\ny=1\n}\n", "if (a) {\nx=2\ny=1\n}\n", "if (a) {\nx=1\ny=3\n}\n"}};
         for (const QByteArrayList &texts : rows) {
