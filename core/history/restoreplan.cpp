@@ -100,7 +100,12 @@ void planKeyRevert(std::span<const KeyChange> changes, const KeyState &now, cons
         isMerged |= reverted.isMerged;
         wanted = std::move(reverted.state);
     }
-    const SharedChange change = changeTowardsState(wanted, now, plan);
+    SharedChange change = changeTowardsState(wanted, now, plan);
+    if (change && isMerged) { // etcd has never held this value, so it needs the checks of a save
+        Write merged = change->write;
+        merged.isVerbatim = false;
+        change = sharedChange({std::move(merged)});
+    }
     if (change && collides) {
         StagedChange overtaken{.write = change->write, .isOvertaken = true, .theirs = now};
         overtaken.write.expected = base;

@@ -194,23 +194,31 @@ bool Stage::rebase(const SharedChange &seen, const QByteArray &value)
         return false;
     Edits edits;
     Write write = seen->write;
+    quint64 undoes = seen->undoes;
+    // A merged value is new to etcd. It needs the checks of a save, which an undo would skip.
+    const auto setValue = [&value, &undoes](Write &changed) {
+        if (std::exchange(changed.value, value) == value)
+            return;
+        changed.isVerbatim = false;
+        changed.isUndo = false;
+        undoes = 0;
+    };
     if (const SharedChange other = find(write.partner)) {
         StagedChange newName = *other;
-        newName.write.value = value;
+        setValue(newName.write);
+        newName.undoes = undoes;
         if (seen->theirs && write.expected && newName.write.lease.id == write.expected->lease)
             newName.write.lease = LeaseChoice::of(seen->theirs->lease);
         edits[write.partner] = sharedChange(newName);
     } else if (write.wanted == Write::Wanted::Value) {
-        write.isVerbatim = write.isVerbatim && write.value == value;
-        write.value = value;
+        setValue(write);
     }
     if (!seen->theirs && write.expected && write.wanted == Write::Wanted::Value && !write.changesExpiry())
         write.restoreExpiry(*write.expected); // or the key would come back for ever
     write.expected = seen->theirs;
     edits[write.key] =
-        isIdle(write)
-            ? nullptr
-            : sharedChange({.write = write, .undoes = seen->undoes, .indexedRows = seen->indexedRows});
+        isIdle(write) ? nullptr
+                      : sharedChange({.write = write, .undoes = undoes, .indexedRows = seen->indexedRows});
     step(withEdits(m_changes, edits));
     return true;
 }

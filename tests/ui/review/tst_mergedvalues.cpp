@@ -59,6 +59,20 @@ class TestMergedValues : public QObject, ChangesFixture
         ETCDSCOPE_SOON(stored() == filled(timeout, {}, port) || stored() == filled({}, timeout, port));
     }
 
+    void verifyThatApplyAsks() const
+    {
+        const QByteArray before = all();
+        QVERIFY(w->trigger("changes.apply") && w->says("applyConfirm", "Apply Anyway"));
+        QVERIFY(w->part<ProblemList>("applyValueProblems")
+                    ->text()
+                    .contains(QLatin1String("ends with whitespace")));
+        QCOMPARE(all(), before);
+    }
+
+    const QByteArray m_slip = R"({"host":"db ","port":1})";
+    const QByteArray m_fixed = R"({"host":"db","port":1})";
+    const QByteArray m_later = R"({"host":"db","port":2})";
+
 private slots:
     void init() { begin(); }
     void cleanup() { end(); }
@@ -98,6 +112,43 @@ private slots:
         put(filled({}, "5", "1"));
         QVERIFY(w->trigger("view.changes") && w->click("reviewTakeBoth") && apply());
         verifyStored("5", "2");
+    }
+
+    void aMergedRevertIsChecked()
+    {
+        for (const QByteArray &value : {m_slip, m_fixed, m_later})
+            put(value);
+        QVERIFY(reviewRevert() && w->says("restoreEffect", "Later changes are kept") &&
+                w->click("restoreConfirm"));
+        QVERIFY(w->says("writeQuestionText", "ends with whitespace"));
+        QCOMPARE(stored(), m_later);
+    }
+
+    void aMergedUndoIsChecked()
+    {
+        put(m_slip);
+        open();
+        putOnStage(keys(), {Write::save(entry("/k"), m_fixed)});
+        QVERIFY(apply() && w->trigger("changes.undoWrite"));
+        ETCDSCOPE_SOON(keys().stage().find("/k"));
+        put(m_later);
+        QVERIFY(w->click("reviewTakeBoth"));
+        verifyThatApplyAsks();
+    }
+
+    void aMergedRenameIsChecked()
+    {
+        put(m_fixed);
+        open();
+        Write from = Write::remove(entry("/k"));
+        Write to = Write::create("/renamed", m_slip);
+        from.partner = to.key;
+        to.partner = from.key;
+        to.isVerbatim = true;
+        QCOMPARE(keys().pending().add({sharedChange({from}), sharedChange({to})}), 0);
+        put(m_later);
+        QVERIFY(w->trigger("view.changes") && w->click("reviewTakeBoth"));
+        verifyThatApplyAsks();
     }
 };
 
