@@ -70,7 +70,7 @@ public:
     [[nodiscard]] Position position() const override { return m_at; }
     [[nodiscard]] qint64 total() const override { return m_total; }
     [[nodiscard]] bool more() const override { return false; }
-    void setPaused(bool) override {} // a scan in order never pauses a part
+    void setPaused(bool) override {} // the keys arrive all at once
 
 private:
     const Position m_at;
@@ -280,10 +280,11 @@ std::optional<KeyRange> RangeScan::nextRange()
 std::vector<KeyRange> RangeScan::takeSingleKeys(const KeyRange &first)
 {
     const auto isSingle = [](const KeyRange &range) { return range.extent == KeyRange::Extent::Single; };
-    if (!isInOrder() || !m_store.features().history || !m_at.isValid() || !isSingle(first))
+    const bool mayStream = !isInOrder() && m_index->keyCount() == 0;
+    if (mayStream || !m_store.features().history || !m_at.isValid() || !isSingle(first))
         return {};
     std::vector<KeyRange> singles{first};
-    const qint64 most = std::min(m_mostSingles, keyLimit());
+    const qint64 most = std::min(m_mostSingles, isInOrder() ? keyLimit() : m_partSize);
     for (; std::ssize(singles) < most && !m_ranges.empty() && isSingle(m_ranges.back()); m_ranges.pop_back())
         singles.push_back(m_ranges.back());
     return singles.size() > 1 ? singles : std::vector<KeyRange>();
@@ -338,7 +339,10 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
         requeueParts();
         return pump();
     }
-    if (error && error->kind == ErrorKind::TooLarge && !part->singles.empty()) {
+    // After a refusal the keys are read in smaller parts too, until failedAt() can name the refused one.
+    if (error && !part->singles.empty() &&
+        (error->kind == ErrorKind::TooLarge ||
+         (error->kind == ErrorKind::PermissionDenied && !isInOrder()))) {
         m_mostSingles = std::ssize(part->singles) / 2;
         requeueParts();
         return proceed([this] { pump(); });
