@@ -10,6 +10,34 @@ namespace etcdscope {
 namespace {
 constexpr int manyRanges = 64;
 constexpr int fewRows = 8;
+constexpr size_t maxBoundsInBaseClass = 32; // of one directory
+
+/// The number of bounds at or before `row`. It is odd if the row is selected.
+qsizetype boundsUpTo(const std::vector<int> &bounds, int row)
+{
+    return std::ranges::upper_bound(bounds, row) - bounds.begin();
+}
+
+void setRowsSelected(std::vector<int> &bounds, int first, int last, bool isSelected)
+{
+    const qsizetype from = boundsUpTo(bounds, first - 1);
+    const qsizetype to = boundsUpTo(bounds, last + 1);
+    auto place = bounds.erase(bounds.begin() + from, bounds.begin() + to);
+    if ((to % 2 == 1) != isSelected)
+        place = bounds.insert(place, last + 1);
+    if ((from % 2 == 1) != isSelected)
+        bounds.insert(place, first);
+}
+
+/// Inverts the selection of all rows from `row` on.
+void toggleBound(std::vector<int> &bounds, int row)
+{
+    const auto place = std::ranges::lower_bound(bounds, row);
+    if (place != bounds.end() && *place == row)
+        bounds.erase(place);
+    else
+        bounds.insert(place, row);
+}
 
 /// Returns the row and the folders that it is in.
 QSet<QModelIndex> rowAndAncestors(QModelIndex row)
@@ -27,61 +55,67 @@ KeySelection::KeySelection(KeyTreeModel &model, QObject *parent)
 {
     disconnect(&model, &QAbstractItemModel::rowsAboutToBeInserted, this, nullptr);
     disconnect(&model, &QAbstractItemModel::rowsAboutToBeRemoved, this, nullptr);
-    connect(this, &QItemSelectionModel::selectionChanged, this, [this] { m_stale = true; });
-    connect(&model, &QAbstractItemModel::modelReset, this, [this] { m_stale = true; });
 }
 
 void KeySelection::select(const QItemSelection &selection, SelectionFlags command)
 {
-    // Two long selections are compared range by range with each other; with nothing between them they are
-    // not.
-    if ((command & Clear) && selection.size() > manyRanges && ranges().size() > manyRanges)
-        QItemSelectionModel::select(QItemSelection(), Clear);
-    QItemSelectionModel::select(selection, command);
-    // What was taken off is kept as a second list until the next call, and the ranges whole: they would lose
-    // their ends with the rows that go, and take in rows that come.
-    if (command & (Deselect | Toggle) && !(command & Current))
-        QItemSelectionModel::select(QItemSelection(), Select);
+    std::vector<ExpandedRows::Span> spans;
+    for (const QItemSelectionRange &range : selection) {
+        if (range.isValid())
+            spans.push_back({m_model.rowAt(range.topLeft()).directory, range.top(), range.bottom()});
+    }
+    select(spans, command);
 }
 
 void KeySelection::select(const std::vector<ExpandedRows::Span> &spans, SelectionFlags command)
 {
-    QItemSelection selection;
-    for (const auto &[directory, first, last] : spans)
-        selection.append({m_model.indexOfRow({directory, first}),
-                          m_model.indexOfRow({directory, last}, KeyTreeModel::ColumnCount - 1)});
-    select(selection, command);
+    const auto before = m_bounds;
+    if (command & Clear)
+        m_bounds.clear();
+    for (const auto &[directory, first, last] : spans) {
+        if (command & Toggle) {
+            toggleBound(m_bounds[directory], first);
+            toggleBound(m_bounds[directory], last + 1);
+        } else if (command & (Select | Deselect)) {
+            setRowsSelected(m_bounds[directory], first, last, command.testFlag(Select));
+        }
+    }
+    std::erase_if(m_bounds, [](const auto &inOne) { return inOne.second.empty(); });
+    const QItemSelection former = selection();
+    updateBaseClass();
+    if (m_bounds != before && selection() == former) // the base class has seen no change
+        emit selectionChanged({}, {});
 }
 
-const KeySelection::Ranges &KeySelection::ranges() const
+void KeySelection::updateBaseClass()
 {
-    if (!std::exchange(m_stale, false))
-        return m_ranges;
-    m_ranges.clear();
-    const QItemSelection all = selection();
-    for (const QItemSelectionRange &range : all)
-        m_ranges[m_model.rowAt(range.topLeft()).directory].push_back({range.top(), range.bottom()});
-    for (std::vector<Range> &inOne : m_ranges)
-        std::sort(inOne.begin(), inOne.end(), [](Range one, Range other) { return one.first < other.first; });
-    return m_ranges;
+    QItemSelection rows;
+    for (const auto &[directory, bounds] : m_bounds) {
+        const size_t step = bounds.size() > maxBoundsInBaseClass ? bounds.size() : 2;
+        for (size_t i = 0; i < bounds.size(); i += step)
+            rows.append(
+                {m_model.indexOfRow({directory, bounds[i]}),
+                 m_model.indexOfRow({directory, bounds[i + step - 1] - 1}, KeyTreeModel::ColumnCount - 1)});
+    }
+    // Two long selections are compared range by range with each other; with nothing between them they are
+    // not.
+    if (rows.size() > manyRanges && rows != selection())
+        QItemSelectionModel::select(QItemSelection(), Clear);
+    QItemSelectionModel::select(rows, ClearAndSelect);
 }
 
 bool KeySelection::holds(RowRef row) const
 {
-    const auto found = ranges().constFind(row.directory);
-    if (found == m_ranges.constEnd())
-        return false;
-    const auto range = std::lower_bound(found->begin(), found->end(), row.row,
-                                        [](Range one, int number) { return one.last < number; });
-    return range != found->end() && range->first <= row.row;
+    const auto found = m_bounds.find(row.directory);
+    return found != m_bounds.end() && boundsUpTo(found->second, row.row) % 2 == 1;
 }
 
 qint64 KeySelection::rowCount() const
 {
     qint64 count = 0;
-    for (const std::vector<Range> &inOne : ranges()) {
-        for (const Range range : inOne)
-            count += range.last - range.first + 1;
+    for (const auto &[directory, bounds] : m_bounds) {
+        for (size_t i = 0; i < bounds.size(); i += 2)
+            count += bounds[i + 1] - bounds[i];
     }
     return count;
 }
@@ -89,13 +123,10 @@ qint64 KeySelection::rowCount() const
 std::vector<ExpandedRows::Span> KeySelection::spans() const
 {
     std::vector<ExpandedRows::Span> spans;
-    const Ranges &all = ranges();
-    for (auto inOne = all.cbegin(); inOne != all.cend(); ++inOne) {
-        for (const Range range : *inOne)
-            spans.push_back({inOne.key(), range.first, range.last});
+    for (const auto &[directory, bounds] : m_bounds) {
+        for (size_t i = 0; i < bounds.size(); i += 2)
+            spans.push_back({directory, bounds[i], bounds[i + 1] - 1});
     }
-    std::ranges::sort(spans, {},
-                      [](const ExpandedRows::Span &span) { return std::pair(span.directory, span.first); });
     return spans;
 }
 
@@ -178,8 +209,6 @@ std::vector<ExpandedRows::Span> KeySelection::withoutEmptied(std::vector<Expande
     }
 }
 
-// This and deselectHidden() replace the selection. With Deselect, Qt would compare each range that goes with
-// each range that stays.
 void KeySelection::deselect(const QModelIndex &row)
 {
     std::vector<ExpandedRows::Span> kept = spans();
@@ -202,28 +231,31 @@ void KeySelection::deselectHidden(const ExpandedRows &lines)
 
 void KeySelection::rowsInserted(const QModelIndex &parent, int first, int last)
 {
-    const bool haveFollowed = m_stale; // ranges that are read only now have moved already
-    (void)ranges();
-    const DirectoryId directory = m_model.directoryAt(parent);
-    const auto found = m_ranges.find(directory);
-    if (found == m_ranges.end())
+    const auto found = m_bounds.find(m_model.directoryAt(parent));
+    if (found == m_bounds.end())
         return;
-    bool comesApart = false;
-    const int count = last - first + 1;
-    for (Range &range : *found) {
-        if (haveFollowed) {
-            comesApart = comesApart || (range.first < first && range.last >= first &&
-                                        range.last - count - range.first < mostExact);
-        } else if (range.first >= first) {
-            range.first += count;
-            range.last += count;
-        } else if (range.last >= first) {
-            comesApart = range.last - range.first < mostExact;
-            range.last += count;
-        }
-    }
-    if (comesApart)
-        select(std::vector<ExpandedRows::Span>{{directory, first, last}}, Deselect);
+    std::vector<int> &bounds = found->second;
+    const bool wasExactInBaseClass = bounds.size() <= maxBoundsInBaseClass;
+    // The new rows first join the range of the row before them, if that is selected.
+    for (auto bound = std::ranges::lower_bound(bounds, first); bound != bounds.end(); ++bound)
+        *bound += last - first + 1;
+    const size_t formerBounds = bounds.size();
+    setRowsSelected(bounds, first, last, false);
+    if (std::ssize(bounds) / 2 > maxRanges)
+        clearSelection();
+    else if (bounds.size() > formerBounds && wasExactInBaseClass)
+        updateBaseClass();
+}
+
+/// Whether the first or the last row of a selected range is among these rows.
+bool KeySelection::includesEndOfRange(DirectoryId directory, int first, int last) const
+{
+    const auto found = m_bounds.find(directory);
+    if (found == m_bounds.end())
+        return false;
+    const std::vector<int> &bounds = found->second;
+    return boundsUpTo(bounds, first) != boundsUpTo(bounds, last) ||
+           (holds({directory, first}) && !(holds({directory, first - 1}) && holds({directory, last + 1})));
 }
 
 bool KeySelection::holdDirectories(const QModelIndex &parent, int first, int last) const
@@ -249,21 +281,13 @@ void KeySelection::rowsAboutToBeRemoved(const QModelIndex &parent, int first, in
     const auto goes = [first, last](int row) { return row >= first && row <= last; };
 
     std::vector<ExpandedRows::Span> lost;
-    const auto takeOff = [&lost](DirectoryId from, const Range &range) {
-        lost.push_back({from, range.first, range.last});
-    };
-    for (const Range range : ranges().value(directory)) {
-        // What goes from the middle needs nothing: the ends of the range know their places.
-        if (goes(range.first) || goes(range.last))
-            takeOff(directory, {std::max(range.first, first), std::min(range.last, last)});
-    }
+    // What goes from the middle needs nothing: the ends of the range know their places.
+    if (includesEndOfRange(directory, first, last))
+        lost.push_back({directory, first, last});
     if (holdDirectories(parent, first, last)) {
-        for (auto other = m_ranges.cbegin(); other != m_ranges.cend(); ++other) {
-            if (other.key() == directory || other->empty() ||
-                !goes(rowIn(m_model.indexOfRow({other.key(), other->front().first}))))
-                continue;
-            for (const Range range : *other)
-                takeOff(other.key(), range);
+        for (const auto &[other, bounds] : m_bounds) {
+            if (other != directory && goes(rowIn(m_model.indexOfRow({other, bounds.front()}))))
+                lost.push_back({other, bounds.front(), bounds.back() - 1});
         }
     }
 
@@ -279,23 +303,22 @@ void KeySelection::rowsAboutToBeRemoved(const QModelIndex &parent, int first, in
         return;
     select(lost, Deselect);
     // Only a directory that has lost its last selected row can leave a folder without selected rows.
-    if (!ranges().contains(directory) && parent.isValid())
+    if (!m_bounds.contains(directory) && parent.isValid())
         select(withoutEmptied(spans(), rowAndAncestors(parent)), ClearAndSelect);
 }
 
 void KeySelection::rowsRemoved(const QModelIndex &parent, int first, int last)
 {
-    if (m_stale)
-        return; // the indexes have followed by themselves
-    const auto found = m_ranges.find(m_model.directoryAt(parent));
-    if (found == m_ranges.end())
+    const auto found = m_bounds.find(m_model.directoryAt(parent));
+    if (found == m_bounds.end())
         return;
-    const int count = last - first + 1;
-    for (Range &range : *found) {
-        if (range.first > last)
-            range.first -= count;
-        if (range.last > last)
-            range.last -= count;
+    std::vector<int> &bounds = found->second;
+    for (auto bound = std::ranges::upper_bound(bounds, last); bound != bounds.end(); ++bound)
+        *bound -= last - first + 1;
+    // Two ranges join if all rows between them are gone.
+    if (const auto [from, to] = std::ranges::equal_range(bounds, first); to - from == 2) {
+        bounds.erase(from, to);
+        updateBaseClass();
     }
 }
 

@@ -4,21 +4,21 @@
 #include "core/models/expandedrows.h"
 #include "core/models/keytreemodel.h"
 
-#include <QHash>
 #include <QItemSelectionModel>
 #include <QModelIndex>
 #include <QSet>
 
+#include <map>
 #include <vector>
 
 namespace etcdscope {
 
 /// The selection of a KeyTreeView: whole rows in ranges, one or few for each directory, however many rows.
 ///
-/// A row that comes amid selected ones is not selected, unless it comes amid more than `mostExact`: those
-/// were taken as a whole, and it joins them. What it would cost to keep each such row apart is why this is
-/// not a plain QItemSelectionModel: that splits a range for every row that comes or goes inside it, and every
-/// range makes every later change of the model dearer.
+/// A row that appears among selected rows is not selected. In a plain QItemSelectionModel, each range that
+/// this splits off would slow down every later change of the model. So this class keeps the rows as plain
+/// numbers. For a directory with many ranges, the base class gets only one range that includes them all.
+/// Ask holds() and spans(), and not isSelected() and selection().
 ///
 /// A selected folder stands for all of its keys, unless only some of the rows in it are selected too. Such a
 /// folder is *partial*, and stands for these rows alone. It is deselected with the last of them, because it
@@ -31,7 +31,8 @@ class KeySelection final : public QItemSelectionModel
     Q_DISABLE_COPY_MOVE(KeySelection)
 
 public:
-    static constexpr int mostExact = 1'000;
+    /// If new rows split the selected rows of a directory into more ranges than this, nothing stays selected.
+    static constexpr int maxRanges = 5'000;
 
     /// The model is borrowed.
     explicit KeySelection(KeyTreeModel &model, QObject *parent = nullptr);
@@ -59,14 +60,8 @@ public:
     void rowsRemoved(const QModelIndex &parent, int first, int last);
 
 private:
-    struct Range
-    {
-        int first;
-        int last;
-    };
-    using Ranges = QHash<DirectoryId, std::vector<Range>>; // in order, apart from each other
-
-    [[nodiscard]] const Ranges &ranges() const;
+    void updateBaseClass();
+    [[nodiscard]] bool includesEndOfRange(DirectoryId directory, int first, int last) const;
     [[nodiscard]] bool holdDirectories(const QModelIndex &parent, int first, int last) const;
     [[nodiscard]] QModelIndex folderOf(const ExpandedRows::Span &span) const;
     [[nodiscard]] QSet<QModelIndex> partialFolders() const;
@@ -76,9 +71,9 @@ private:
                                                                  QSet<QModelIndex> folders) const;
 
     KeyTreeModel &m_model;
-    // What is selected as plain numbers: a QItemSelection is asked for by walking through all of it.
-    mutable Ranges m_ranges;
-    mutable bool m_stale = false;
+    // For each directory with selected rows, the rows at which the selection begins and ends, in turn and in
+    // ascending order. For example, {2, 5, 7, 8} are the rows 2, 3, 4 and 7.
+    std::map<DirectoryId, std::vector<int>> m_bounds;
 };
 
 } // namespace etcdscope

@@ -70,7 +70,9 @@ private slots:
     void theMenuKeepsASelection();
     void theSelectedRowMovesBeforeItWasPainted();
     void whatComesAmidFewIsNotSelected();
-    void whatComesAmidManyJoins();
+    void whatComesAmidManyIsNotSelected();
+    void theSelectionKeepsItsKeysThroughRandomChanges();
+    void aSelectionInTooManyPiecesIsCleared();
     void whatGoesLeavesTheSelection();
     void theRemovedCurrentRowIsLeftBehind();
     void rowsOnScreenStayInPlace();
@@ -438,22 +440,81 @@ void TestKeyTree::whatComesAmidFewIsNotSelected()
     QVERIFY(m_view->selectedKeys().holds(m_model->rowAt(at("/app/a/3"))));
 }
 
-void TestKeyTree::whatComesAmidManyJoins()
+void TestKeyTree::whatComesAmidManyIsNotSelected()
 {
-    addMany(KeySelection::mostExact + 500);
+    addMany(1'500);
     m_view->setCurrentIndex(at("/list/000000"));
     press(Qt::Key_End, Qt::ShiftModifier);
     const qint64 before = m_view->selectedKeys().rowCount();
-    const auto ranges = m_view->selectionModel()->selection().size();
     Batch batch;
     for (int i = 0; i < 100; ++i)
         batch.put("/list/" + QByteArray::number(i * 10).rightJustified(6, '0') + 'x', 2)
             .gone("/list/" + QByteArray::number(i * 10 + 5).rightJustified(6, '0'), 2);
-    batch.put("/list/00000", 2).apply(*m_index);                    // before the first
-    QCOMPARE(m_view->selectionModel()->selection().size(), ranges); // it did not come apart
-    QVERIFY(m_view->selectionModel()->isSelected(at("/list/000010x")));
-    QVERIFY(!m_view->selectionModel()->isSelected(at("/list/00000")));
-    QCOMPARE(m_view->selectedKeys().rowCount(), before);
+    batch.put("/list/00000", 2).apply(*m_index); // before the first
+    const auto holds = [this](const char *key) {
+        return m_view->selectedKeys().holds(m_model->rowAt(at(key)));
+    };
+    QVERIFY(holds("/list/000010") && holds("/list/000011") && holds("/list/001499"));
+    QVERIFY(!holds("/list/000010x") && !holds("/list/000990x") && !holds("/list/00000"));
+    QCOMPARE(m_view->selectedKeys().rowCount(), before - 100);
+    QVERIFY(m_view->selectionModel()->selection().size() < 10); // each range slows down the model
+}
+
+void TestKeyTree::theSelectionKeepsItsKeysThroughRandomChanges()
+{
+    addMany(200);
+    m_view->setCurrentIndex(at("/list/000000"));
+    QRandomGenerator random(testSeed(8));
+    KeySelection &selection = m_view->selectedKeys();
+    const auto heldKeys = [&] {
+        QSet<QByteArray> keys;
+        for (const auto &[folder, first, last] : selection.spans()) {
+            for (int row = first; row <= last; ++row)
+                keys += keyOf(m_model->indexOfRow({folder, row}));
+        }
+        return keys;
+    };
+    QSet<QByteArray> expected;
+    for (int step = 0; step < 600; ++step) {
+        if (step % 150 == 0) {
+            const QModelIndex list = directory("/list/");
+            selection.select({{m_model->directoryAt(list), 1, m_model->rowCount(list) - 2}},
+                             QItemSelectionModel::ClearAndSelect);
+            expected = heldKeys();
+        }
+        Batch batch;
+        QSet<QByteArray> changed;
+        const int first = random.bounded(200);
+        const bool removes = random.bounded(3) == 0;
+        for (int number = first, end = first + 1 + random.bounded(3); number < end; ++number) {
+            const QByteArray key = "/list/" + QByteArray::number(number).rightJustified(6, '0') +
+                                   QByteArray(random.bounded(3), 'x');
+            removes ? batch.gone(key, step + 2) : batch.put(key, step + 2);
+            changed += key;
+        }
+        remove(batch);
+        if (removes)
+            expected -= changed;
+        QCOMPARE(heldKeys(), expected);
+        QCOMPARE(selection.rowCount(), expected.size());
+        for (const QByteArray &key : std::as_const(expected))
+            QVERIFY(selection.isSelected(at(key.constData())));
+    }
+}
+
+void TestKeyTree::aSelectionInTooManyPiecesIsCleared()
+{
+    m_tester.reset(); // It reads every row after each of the thousands of insertions.
+    addMany(KeySelection::maxRanges + 1);
+    m_view->setCurrentIndex(at("/list/000000"));
+    press(Qt::Key_End, Qt::ShiftModifier);
+    Batch batch;
+    for (int i = 1; i < KeySelection::maxRanges; ++i)
+        batch.put("/list/" + QByteArray::number(i).rightJustified(6, '0') + 'x', 2);
+    batch.apply(*m_index);
+    QVERIFY(m_view->selectedKeys().rowCount() > KeySelection::maxRanges);
+    Batch().put("/list/000000x", 3).apply(*m_index);
+    QCOMPARE(m_view->selectedKeys().rowCount(), 0);
 }
 
 void TestKeyTree::whatGoesLeavesTheSelection()
