@@ -68,6 +68,7 @@ etcdscope_room(
   revisionclock.h
   rowdetails.cpp
   rowdetails.h
+  rowfilter.h
   rowscout.cpp
   rowscout.h
   rowspan.h

@@ -46,6 +46,7 @@ ReplaceScan::ReplaceScan(KeySpace &keys, const ReplaceScope &scope, const TextSe
                                                                 .rules = keys.preferences().rules(),
                                                                 .staged = keys.stage().changes(),
                                                                 .rights = rights}))
+    , m_rows(std::make_shared<RowFilter>(scope.rows))
     , m_scan(keys.store(), keys.index(), RangeScan::Consistency::Newest)
 {
     const QList<QByteArray> edited = keys.drafts().keys();
@@ -103,7 +104,7 @@ void ReplaceScan::startWaitingBatches()
 
 void ReplaceScan::searchBatch(const Task &task, const std::vector<QueryVerdict> &verdicts)
 {
-    const auto work = [context = m_context, task, verdicts] {
+    const auto work = [context = m_context, rows = m_rows, task, verdicts] {
         const EntryBatch &batch = *task.batch;
         KeyReplacer replacer(*context);
         QList<KeyMatches> keys;
@@ -113,6 +114,8 @@ void ReplaceScan::searchBatch(const Task &task, const std::vector<QueryVerdict> 
             const QueryVerdict verdict = verdicts.empty() ? QueryVerdict::Yes : verdicts[size_t(i)];
             if (batch.at(i).kind != Entry::Kind::Value || verdict == QueryVerdict::No ||
                 createsKey(changeOf(context->staged, name)) != task.isStagedOnly)
+                continue;
+            if (!rows->accepts(name, batch.at(i).createRevision))
                 continue;
             // If it is unknown whether the key matches the query, report it only if it is a skipped key.
             std::optional<KeyMatches> key = replacer.findMatches(batch, i);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/keys/rangescan.h"
+#include "core/keys/rowfilter.h"
 #include "core/query/batchmatcher.h"
 #include "core/replace/keyreplacer.h"
 
@@ -20,6 +21,7 @@ struct ReplaceScope
 {
     KeyRanges ranges = {};
     QueryText query = {}; ///< only the keys that match it; empty = all
+    RowFilter rows = {};
 };
 
 /// Reads the values of a scope once, and finds their matches on workers. It writes nothing. It sees the stage
@@ -67,6 +69,7 @@ private:
     void finish(State state, const std::optional<Error> &error = {});
 
     const std::shared_ptr<ReplaceContext> m_context;
+    const std::shared_ptr<const RowFilter> m_rows;
     RangeScan m_scan;
     std::unique_ptr<BatchMatcher> m_filter;
     std::deque<Task> m_waiting;

@@ -177,6 +177,7 @@ void DeleteSheet::stage()
 void DeleteSheet::read()
 {
     m_preview = m_runner.preview(BulkScope(m_selection.parts), BulkKind::Delete);
+    m_preview->setRowFilter(m_selection.filter);
     m_tally = {};
     if (!m_query.text().isEmpty())
         filterByQuery();

@@ -161,6 +161,7 @@ void RenameSheet::read()
 {
     dropEarlyEnter();
     m_preview = m_runner.preview(BulkScope(m_selection.parts), m_kind);
+    m_preview->setRowFilter(m_selection.filter);
     m_message->dismiss();
     m_confirmation->clear();
     connect(m_preview.get(), &BulkPreview::progressed, this, [this] {

@@ -421,8 +421,28 @@ SelectedKeys KeyBrowser::selection() const
     const char separator = m_keys.index().separator();
     if (hasSelectedResults())
         return selectedResults();
-    return m_stack->currentIndex() == TreePage ? selectionOf(*m_tree, separator)
+    return m_stack->currentIndex() == TreePage ? selectionOf(*m_tree, separator, shownRevision())
                                                : selectionOf(currentTarget(), separator);
+}
+
+qint64 KeyBrowser::selectedRowCount() const
+{
+    if (hasSelectedResults())
+        return resultTable().selectedCount();
+    return m_stack->currentIndex() == TreePage ? highlightedRowCount(*m_tree) : selection().rows;
+}
+
+/// No key of the list was created after this revision. 0 for a store that never changes.
+qint64 KeyBrowser::shownRevision() const
+{
+    if (!m_keys.store().features().changes)
+        return 0;
+    const qint64 ofIndex =
+        std::max(m_keys.feed().position().value, m_keys.index().newestChange().modRevision);
+    if (!showsResults())
+        return ofIndex;
+    return std::max({ofIndex, m_conditions->search().position().value, m_found->fullSearch().position().value,
+                     m_found->serverSearch().position().value});
 }
 
 QList<KeyTarget> KeyBrowser::selectedRows(int most) const

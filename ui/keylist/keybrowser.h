@@ -78,6 +78,8 @@ public:
     [[nodiscard]] KeyTarget currentTarget() const;
     /// All selected rows. Of more than 10,000 results only the number is given.
     [[nodiscard]] SelectedKeys selection() const;
+    /// With the rows that only the stage has. This is much cheaper than selection().
+    [[nodiscard]] qint64 selectedRowCount() const;
     /// The same rows one by one; no more than `most`.
     [[nodiscard]] QList<KeyTarget> selectedRows(int most) const;
     /// The search whose results are listed. See SearchBar::isAddress() for what is not a search.
@@ -166,6 +168,7 @@ private:
     [[nodiscard]] bool showsResults() const;
     [[nodiscard]] bool hasSelectedResults() const;
     [[nodiscard]] SelectedKeys selectedResults() const;
+    [[nodiscard]] qint64 shownRevision() const;
     [[nodiscard]] ResultScope resultScope() const;
     [[nodiscard]] ResultScope conditionScope() const;
     [[nodiscard]] ResultScope textScope() const;
@@ -209,6 +212,7 @@ private:
     QString m_entered;               // with Enter, while nothing was found yet
     std::optional<bool> m_stepAfter; // F3 waits for the results: forward or back
     qint64 m_selectedResults = 0;
+    qint64 m_allSelectedAt = 0;    // the revision at which all results were selected; 0 = they are not
     bool m_hasOpenedMatch = false; // so F3 can repeat the search after it has ended
     bool m_fieldStandsIn = false;  // it has the focus only because there was no list
 };

@@ -138,6 +138,10 @@ void KeyBrowser::selectAwaitedResults()
 
 void KeyBrowser::updateSelection()
 {
+    if (!showsResults() || !resultTable().isAllSelected())
+        m_allSelectedAt = 0;
+    else if (m_allSelectedAt == 0 && allResults().refusal.isEmpty())
+        m_allSelectedAt = shownRevision();
     selectAwaitedResults();
     m_bar->setScope(resultScope());
     const qint64 selected = hasSelectedResults() ? resultTable().selectedCount() : 0;
@@ -175,14 +179,22 @@ SelectedKeys KeyBrowser::selectedResults() const
 }
 
 /// Returns the keys that the result bar acts on: the selected rows. If no row or every row is selected, the
-/// scope is all results, including those that are not listed.
+/// scope is all results, including those that are not listed. See also ResultScope::isAllSelected.
 ResultScope KeyBrowser::resultScope() const
 {
     ResultScope scope = allResults();
     const ResultTable &table = resultTable();
     const bool hasRows = table.selectedCount() > 0 || table.hasDeliberateSelection();
-    if (!showsResults() || !hasRows || table.isAllSelected())
+    if (!showsResults() || !hasRows)
         return scope;
+    if (table.isAllSelected()) {
+        scope.isAllSelected = true;
+        if (scope.count == table.selectedCount() && scope.count < ResultTable::maxSelected)
+            scope.selected = table.selectedKeys(ResultTable::maxSelected);
+        else
+            scope.revision = m_allSelectedAt;
+        return scope;
+    }
     // For text matches, act on the selected keys and drop the query. It need not match them: a search for a
     // DNS name also lists that name's record keys.
     if (!isWide())

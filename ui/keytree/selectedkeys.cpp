@@ -84,10 +84,33 @@ std::vector<BulkPart> partsOfSpan(const KeyTreeView &tree, const ExpandedRows::S
     return parts;
 }
 
+RowFilter filterOfSpans(const KeyTreeModel &model, const std::vector<ExpandedRows::Span> &spans,
+                        qint64 revision)
+{
+    qint64 count = 0;
+    for (const ExpandedRows::Span &span : spans)
+        count += span.last - span.first + 1;
+    if (count > RowFilter::maxRows)
+        return {.revision = revision};
+    std::vector<KeyRange> rows;
+    for (const ExpandedRows::Span &span : spans) {
+        const int last = lastStoredRow(model, span);
+        for (int row = span.first; row <= last; ++row) {
+            const QModelIndex index = model.indexOfRow({span.directory, row});
+            const QByteArray name = index.data(KeyTreeModel::KeyBytesRole).toByteArray();
+            rows.push_back(index.data(KeyTreeModel::IsDirectoryRole).toBool() ? KeyRange::prefix(name)
+                                                                              : KeyRange::single(name));
+        }
+    }
+    return {.rows = KeyRanges(std::move(rows))};
+}
+
 } // namespace
 
 KeyRanges SelectedKeys::ranges() const
 {
+    if (!filter.rows.isEmpty())
+        return filter.rows;
     std::vector<KeyRange> all;
     for (const BulkPart &part : parts)
         all.push_back(part.range);
@@ -132,6 +155,8 @@ SelectedKeys within(SelectedKeys selection, const KeyRanges &ranges)
             parts.push_back({inside, part.parent});
     }
     selection.parts = std::move(parts);
+    if (!selection.limit.isEmpty())
+        selection.filter.rows = selection.filter.rows.within(ranges);
     return selection;
 }
 
@@ -149,22 +174,27 @@ QList<KeyTarget> rowsOf(const KeyTreeView &tree, int most)
     return rows;
 }
 
-SelectedKeys selectionOf(const KeyTreeView &tree, char separator)
+SelectedKeys selectionOf(const KeyTreeView &tree, char separator, qint64 revision)
 {
     SelectedKeys result;
-    for (const ExpandedRows::Span &span : tree.selectedKeys().wholeSpans()) {
+    const std::vector<ExpandedRows::Span> spans = tree.selectedKeys().wholeSpans();
+    for (const ExpandedRows::Span &span : spans) {
         for (BulkPart &part : partsOfSpan(tree, span, separator))
             result.parts.push_back(std::move(part));
     }
-    const RowCounts highlighted = countHighlightedRows(tree);
-    result.rows = result.parts.empty() ? 0 : highlighted.stored;
+    result.filter = filterOfSpans(tree.keys(), spans, revision);
+    result.rows = result.parts.empty() ? 0 : countHighlightedRows(tree).stored;
     if (result.isOne()) {
         QList<KeyTarget> rows = rowsOf(tree, std::numeric_limits<int>::max());
         rows.removeIf([](const KeyTarget &row) { return row.isStaged; });
         result = selectionOf(rows.value(0), separator);
     }
-    result.stagedRows = highlighted.all - result.rows;
     return result;
+}
+
+qint64 highlightedRowCount(const KeyTreeView &tree)
+{
+    return countHighlightedRows(tree).all;
 }
 
 } // namespace etcdscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/tables/tableview.h"
 
+#include "core/keys/rowfilter.h"
 #include "ui/tables/rowmodel.h"
 #include "ui/text/lookalikes.h"
 #include "ui/widgets/columnpolicy.h"
@@ -34,13 +35,15 @@
 #include <QTimer>
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
 namespace {
 
 constexpr int cellPadding = 8;
-constexpr int maxNameLength = 80; // in characters; a longer name is cut in a narrow table
+constexpr int maxScatteredRows = 2'000; // Qt takes too long to move or paint a selection of more ranges
+constexpr int maxNameLength = 80;       // in characters; a longer name is cut in a narrow table
 
 /// With the room for an icon, and without the padding.
 int widthOfName(const QString &name)
@@ -294,12 +297,8 @@ TableView::TableView(RowModel &model, QWidget *parent)
         m_editedCell = nameOf(cell);
         m_editedText = text;
     });
-    // Qt moves a selection row by row, and keeps a large one of all rows whichever keys these are then.
-    connect(&model, &RowModel::rowsAboutToMove, this, [this] {
-        if (const size_t count = selectedPlaces().size();
-            count > 2'000 || (int(count) == m_model.rowCount() && count * m_model.columnCount() > 1'000))
-            clearSelection();
-    });
+    connect(&model, &RowModel::rowsAboutToMove, this, &TableView::setLargeSelectionAside);
+    connect(&model, &RowModel::layoutChanged, this, &TableView::restoreLargeSelection);
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &TableView::widenForNames);
     connect(&model, &RowModel::rowsInserted, this, &TableView::widenForNames, Qt::QueuedConnection);
     connect(&model, &RowModel::layoutChanged, this, &TableView::widenForNames, Qt::QueuedConnection);
@@ -308,6 +307,37 @@ TableView::TableView(RowModel &model, QWidget *parent)
     auto *const clock = new QTimer(this);
     connect(clock, &QTimer::timeout, this, &TableView::tick);
     clock->start(1'000);
+}
+
+/// Qt moves a selection cell by cell, and keeps a large one of all rows whichever keys these are then.
+void TableView::setLargeSelectionAside()
+{
+    const std::vector<int> places = selectedPlaces();
+    const qsizetype count = std::ssize(places);
+    const bool isAll = count == m_model.rowCount();
+    if (count <= maxScatteredRows && (!isAll || count * m_model.columnCount() <= 1'000))
+        return;
+    for (qsizetype i = 0; count <= RowFilter::maxRows && i < count; ++i)
+        m_keysSetAside += m_model.keyAt(places[size_t(i)]);
+    clearSelection();
+}
+
+void TableView::restoreLargeSelection()
+{
+    std::vector<int> places;
+    for (const QByteArray &key : std::exchange(m_keysSetAside, {})) {
+        if (const int place = m_model.rowOfKey(key); place >= 0)
+            places.push_back(place);
+    }
+    std::ranges::sort(places);
+    QItemSelection rows;
+    for (size_t first = 0, last = 0; first < places.size(); first = ++last) {
+        while (last + 1 < places.size() && places[last + 1] == places[last] + 1)
+            ++last;
+        rows.select(m_model.index(places[first], 0), m_model.index(places[last], m_model.columnCount() - 1));
+    }
+    if (!rows.isEmpty() && rows.size() <= maxScatteredRows)
+        selectionModel()->select(rows, QItemSelectionModel::Select);
 }
 
 std::vector<int> TableView::selectedPlaces() const

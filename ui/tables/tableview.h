@@ -4,6 +4,7 @@
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/rowtable.h"
 
+#include <QByteArrayList>
 #include <QItemSelection>
 #include <QList>
 #include <QWidget>
@@ -77,6 +78,8 @@ private:
 
     [[nodiscard]] CellName nameOf(const QModelIndex &cell) const;
     void restoreCurrentCell();
+    void setLargeSelectionAside();
+    void restoreLargeSelection();
     void measureColumns();
     void widenForNames();
     void tick();
@@ -88,7 +91,8 @@ private:
     bool m_wasSelected = false; // m_cellBeforeReset
     ColumnRule m_nameRule;
     CellName m_cellBeforeReset;
-    QByteArray m_pressed; // the target of the link under the mouse button
+    QByteArrayList m_keysSetAside; // the selected rows, while the rows move
+    QByteArray m_pressed;          // the target of the link under the mouse button
     CellName m_editedCell;
     QString m_editedText;
 };

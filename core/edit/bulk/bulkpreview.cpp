@@ -107,7 +107,8 @@ void BulkPreview::filterNext()
 void BulkPreview::take(const EntryBatch &batch, const std::vector<bool> &taken)
 {
     for (qsizetype i = 0; i < batch.size(); ++i) {
-        if (m_filter && !taken[size_t(i)]) {
+        if ((m_filter && !taken[size_t(i)]) || !m_rows.accepts(batch.key(i), batch.at(i).createRevision)) {
+            m_plan->setFiltered();
             ++m_leftOut;
             continue;
         }

@@ -4,6 +4,7 @@
 #include "core/base/call.h"
 #include "core/base/error.h"
 #include "core/edit/bulk/bulkplan.h"
+#include "core/keys/rowfilter.h"
 
 #include <QObject>
 
@@ -41,6 +42,8 @@ public:
 
     /// Only for BulkKind::Delete. Call it before start().
     void setFilter(Filter filter) { m_filter = std::move(filter); }
+    /// Call it before start(). The plan counts as filtered only if `rows` leaves a key out.
+    void setRowFilter(RowFilter rows) { m_rows = std::move(rows); }
     /// Starts reading. Called again, it starts over at a newer revision.
     void start();
     /// Stops reading. finished() is not emitted.
@@ -87,6 +90,7 @@ private:
     quint32 m_part = 0; // of the scope, in which the last key was
     Call<std::vector<bool>> m_filtering;
     qint64 m_leftOut = 0;
+    RowFilter m_rows;
 };
 
 } // namespace etcdscope

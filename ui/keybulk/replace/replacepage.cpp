@@ -207,9 +207,9 @@ void ReplacePage::search()
     m_problem = ValueFinder::markMistake(TextReplacer(wanted).mistake(), *m_text, *m_replacement);
     if (m_problem.isEmpty() && !wanted.text.isEmpty()) {
         const KeyRange range = KeyRange::prefix(m_prefix->bytes());
-        const ReplaceScope scope = m_limited->isChecked()
-                                       ? ReplaceScope{m_limit.ranges.within(range), m_limit.query}
-                                       : ReplaceScope{range};
+        const ReplaceScope scope =
+            m_limited->isChecked() ? ReplaceScope{m_limit.ranges.within(range), m_limit.query, m_limit.rows}
+                                   : ReplaceScope{range};
         m_scan = std::make_unique<ReplaceScan>(m_keys, scope, wanted, m_link.rights().rights());
         connect(m_scan.get(), &ReplaceScan::matchesFound, this, &ReplacePage::addFoundKeys);
         connect(m_scan.get(), &ReplaceScan::finished, this, &ReplacePage::updateStatus);

@@ -16,7 +16,7 @@ namespace etcdscope {
 
 QueryText watchedQuery(const ResultScope &scope)
 {
-    if (scope.selected.isEmpty())
+    if (scope.selected.isEmpty() || scope.isAllSelected)
         return scope.query;
     QStringList names;
     for (const QByteArray &key : scope.selected)
@@ -30,9 +30,13 @@ Destination resultDestination(ResultAction action, const ResultScope &scope, Key
         return ToWatch{
             .item = scope.prefix, .api = keys.store().api(), .isFolder = true, .query = watchedQuery(scope)};
     using Kind = TransferRequest::Kind;
+    // Compare and Restore also look for keys that are no results here, so Select All does not limit them.
+    const bool takesResults = action == ResultAction::Export || action == ResultAction::CopyTo;
     std::vector<KeyRange> selected;
-    for (const QByteArray &key : scope.selected)
+    for (const QByteArray &key : takesResults || !scope.isAllSelected ? scope.selected : QByteArrayList())
         selected.push_back(KeyRange::single(key));
+    if (revision == 0 && takesResults && keys.store().features().history)
+        revision = scope.revision;
     const auto request = std::make_shared<TransferRequest>();
     request->kind = action == ResultAction::CopyTo    ? Kind::CopyTo
                     : action == ResultAction::Compare ? Kind::Compare
@@ -57,6 +61,7 @@ SelectedKeys searchedKeys(const ResultScope &scope, KeySpace &keys)
     }
     if (scope.selected.size() == 1 && scope.query.isEmpty())
         searched.only = {.kind = KeyTarget::Kind::Key, .bytes = scope.selected.first()};
+    searched.filter.revision = scope.revision;
     searched.rows = scope.count.value_or(qint64(searched.parts.size()));
     return searched;
 }

@@ -28,6 +28,11 @@ struct ResultScope
     bool hasUnloaded = false; ///< the scope includes keys that are not loaded or listed
     QString refusal = {};     ///< why no action is possible now; empty = actions work
 
+    /// All rows are selected. A result that appears later is not meant, so `selected` names the keys. If they
+    /// are too many or not all listed, `revision` says when they were selected.
+    bool isAllSelected = false;
+    qint64 revision = 0;
+
     bool operator==(const ResultScope &) const = default;
 };
 

@@ -210,18 +210,20 @@ void ResultTable::rememberSelection()
     if (m_place)
         return;
     const int top = verticalScrollBar()->value();
+    const bool isEach = selectedCount() <= maxSelected;
+    const bool isAll = isAllSelected();
+    const bool mayBeCutOff = selectedCount() >= maxSelected; // then all rows also mean the unlisted results
     Place place{.current = m_model.rowIdentityAt(currentIndex().row()),
                 .currentRow = currentIndex().row(),
                 .top = top > 0 ? m_model.rowIdentityAt(top) : ResultModel::Mark(),
-                .isAll = isAllSelected()};
-    const bool isEach = selectedCount() <= maxSelected;
+                .isAll = isAll && mayBeCutOff};
     const QItemSelection selection = place.isAll ? QItemSelection() : selectionModel()->selection();
     for (const QItemSelectionRange &range : selection) {
         if (!isEach)
             place.selected.emplace_back(m_model.rowIdentityAt(range.top()),
                                         m_model.rowIdentityAt(range.bottom()));
         for (int row = range.top(); isEach && row <= range.bottom(); ++row) {
-            if (!m_model.isGroupHeader(row) || row == place.currentRow)
+            if (!m_model.isGroupHeader(row) || row == place.currentRow || isAll)
                 place.selected.emplace_back(m_model.rowIdentityAt(row), ResultModel::Mark());
         }
     }

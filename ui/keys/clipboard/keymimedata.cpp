@@ -5,11 +5,7 @@
 #include "ui/keys/clipboard/keycopier.h"
 #include "ui/keys/parts/commandtarget.h"
 #include "ui/keys/parts/keynavigator.h"
-#include "ui/keytree/keyselection.h"
 #include "ui/workspace/transferrequest.h"
-
-#include <utility>
-#include <vector>
 
 namespace etcdscope {
 
@@ -18,7 +14,7 @@ std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeyNavigator &navigator)
     auto data = std::make_unique<KeyMimeData>();
     data->source = &navigator;
     const CommandTarget target(navigator);
-    SelectedKeys &selected = data->selection = target.keys();
+    const SelectedKeys &selected = data->selection = target.keys();
     if (selected.rows > KeyCopier::maxRows) {
         emit navigator.statusMessageRequested(KeyCopier::limitText());
         return nullptr;
@@ -27,17 +23,11 @@ std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeyNavigator &navigator)
         selected.isOne() && !target.hasSeveral() ? QList{selected.only} : target.rows(KeyCopier::maxRows);
     if (rows.isEmpty())
         return nullptr;
-    std::vector<KeyRange> ranges;
     for (const KeyTarget &row : rows) {
         data->names += row.bytes;
         if (row.isDirectory())
             data->folders += row.bytes;
-        for (const BulkPart &part : selectionOf(row, navigator.keys().index().separator()).parts)
-            ranges.push_back(part.range);
     }
-    // Narrow the selection to the exact rows, or the paste would include keys created between them meanwhile.
-    if (selected.rows <= KeySelection::mostExact)
-        selected.parts = within(selected, KeyRanges(std::move(ranges))).parts;
     KeyCopier::setNames(*data, data->names);
     data->setData(keysMimeType, "1");
     return data;

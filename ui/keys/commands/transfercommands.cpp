@@ -7,6 +7,7 @@
 #include "ui/keys/commands/keycontext.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/text/destination.h"
+#include "ui/text/format.h"
 #include "ui/workspace/transferrequest.h"
 
 #include <memory>
@@ -19,6 +20,13 @@ void startTransfer(const KeyContext &context, TransferRequest::Kind kind)
 {
     const auto request = std::make_shared<TransferRequest>(TransferRequest{kind, &context.keys()});
     const SelectedKeys &selected = context.selection;
+    // Too many rows to name them all are read at the revision that shows them, which the v2 API cannot do.
+    // Import and Compare take only the folder of the rows.
+    if (kind == TransferRequest::Kind::Export || kind == TransferRequest::Kind::CopyTo)
+        request->revision = selected.filter.revision;
+    if (request->revision != 0 && !context.features().history)
+        return context.showStatus(KeyCommands::tr("Select at most %1 rows, or their folder.")
+                                      .arg(formatNumber(RowFilter::maxRows)));
     if (selected.only.isDirectory()) {
         request->prefix = selected.only.bytes;
     } else if (!selected.parts.empty()) {

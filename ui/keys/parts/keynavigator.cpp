@@ -374,8 +374,7 @@ void KeyNavigator::updateSelection()
     if (m_isShowing)
         return;
     const bool isListHidden = m_parts.coversList() && !m_panel.showsSeveral();
-    const SelectedKeys selected = isListHidden ? SelectedKeys() : m_browser.selection();
-    m_selectedRows = isListHidden ? 1 : selected.rows + selected.stagedRows;
+    m_selectedRows = isListHidden ? 1 : m_browser.selectedRowCount();
     if (m_selectedRows > 1) {
         m_panel.page().flush();
         m_panel.showSeveral(m_selectedRows);

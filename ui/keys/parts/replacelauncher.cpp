@@ -69,16 +69,18 @@ bool ReplaceLauncher::setScope(const SelectedKeys &rows, const ResultScope &resu
         emit m_navigator.statusMessageRequested(results.refusal);
         return false;
     }
-    if (!results.prefix.isEmpty()) { // the results of a server search, which has no query
+    if (!results.prefix.isEmpty() &&
+        !results.isAllSelected) { // the results of a server search, which has no query
         m_page->setScope(results.prefix, {});
         return true;
     }
-    const SelectedKeys selected = results.query.isEmpty() ? rows : searchedKeys(results, m_link.keys());
+    const SelectedKeys selected =
+        results.query.isEmpty() && !results.isAllSelected ? rows : searchedKeys(results, m_link.keys());
     if (results.query.isEmpty() && selected.rows <= 1) {
         m_page->setScope(selected.only.isKey() ? QByteArray() : selected.only.bytes, {});
         return true;
     }
-    m_page->setScope({}, ReplaceScope{selected.ranges(), results.query});
+    m_page->setScope({}, ReplaceScope{selected.ranges(), results.query, selected.filter});
     return true;
 }
 
