@@ -245,6 +245,9 @@ void NewKeyPage::showDraft()
 {
     const NewKeyDraft draft = m_drafts.newKey(); // a copy, because each field stores the form again
     m_value->openValue(draft.value, textViewer, maskedEncoding(m_preferences));
+    // A draft does not say whether its name was typed. The name of a folder most likely was not.
+    if (draft.kind == qint32(Make::Key) && draft.name.endsWith(QLatin1Char(m_separator)))
+        m_prefilled = draft.name;
     setName(draft.name);
     m_lease->setText(draft.lease);
     if (!draft.timeToLive.isEmpty())
@@ -333,15 +336,26 @@ void NewKeyPage::suggest(const QByteArray &key, Make make)
             return;
         ask(*this, {.name = "useNameQuestion",
                     .title = tr("You have an unfinished new key. Rename it to “%1”?").arg(wanted),
-                    .answers = {{tr("Rename"), "useNameButton", [this, wanted] { setName(wanted); },
+                    .answers = {{tr("Rename"), "useNameButton",
+                                 [this, wanted] {
+                                     m_prefilled = wanted;
+                                     setName(wanted);
+                                 },
                                  ButtonRole::Main}},
                     .cancel = {tr("Keep Name"), "keepNameButton"}});
         return;
     }
     m_suggested = printable(key);
     m_key->setText(m_suggested);
+    m_prefilled = m_suggested;
     m_isNameUntouched = true;
     offerDiscarded();
+}
+
+void NewKeyPage::acceptName(const QByteArray &key)
+{
+    if (m_prefilled == printable(key))
+        m_prefilled.clear();
 }
 
 void NewKeyPage::useTypedTable(const TableLayout &table, const TableRow *example)
@@ -361,7 +375,7 @@ void NewKeyPage::useTypedTable(const TableLayout &table, const TableRow *example
     m_key->setText(key == slot ? suggestedTypedKey(table.keyType) : table.nameOf(key));
     m_key->selectAll();
     if (wasEmpty)
-        m_suggested = name();
+        m_suggested = m_prefilled = name();
     m_timeToLive->setSeconds(std::nullopt);
     m_lease->clear();
     makeChanged();
@@ -518,6 +532,7 @@ void NewKeyPage::problemsChanged()
 void NewKeyPage::clear()
 {
     m_suggested.clear();
+    m_prefilled.clear();
     m_suggestedValue.clear();
     setName({});
     m_lease->clear();

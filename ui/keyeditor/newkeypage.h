@@ -42,8 +42,11 @@ public:
     NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, const StoreFeatures &features,
                QWidget *parent = nullptr);
 
-    /// Suggests a key or the beginning of one; when something else was typed already, that stays.
+    /// Suggests a key or the beginning of one; when something else was typed already, that stays. The form
+    /// neither creates nor stages a key with exactly this name until the user accepts the name.
     void suggest(const QByteArray &key, Make make = Make::Key);
+    /// Says that the user has asked for exactly this key, which was passed to suggest().
+    void acceptName(const QByteArray &key);
     /// Takes the key in the type of a typed table, and the value in its format, unless the form has a key
     /// outside that table. An empty form gets the value of `example`, which may be null. The row can only be
     /// staged, because its rows in the indexes must be written with it.
@@ -78,6 +81,7 @@ protected:
 private:
     void create(bool isClicked);
     void write();
+    [[nodiscard]] bool refusesPrefilledName(QPushButton *action);
     void problemsChanged();
     [[nodiscard]] bool hasProblems() const;
     [[nodiscard]] Consent consent() const;
@@ -118,6 +122,7 @@ private:
     bool m_createsWhenChecked = false; // unless the validator finds a problem
     NewKeyDraft m_discarded;           // offered when the empty form opens again
     QString m_suggested;
+    QString m_prefilled; // a name that the user has neither typed nor accepted
     QByteArray m_suggestedValue;
     std::optional<TableLayout> m_table; // set while m_key has a typed key, without its slot
     RowStager m_stager;

@@ -16,10 +16,30 @@
 
 namespace etcdscope {
 
+/// Asks for a name if nobody has chosen the one in the form, and returns whether it did. The message offers
+/// to repeat `action` with that name. The server names an in-order key, and a typed table suggests a whole
+/// key.
+bool NewKeyPage::refusesPrefilledName(QPushButton *action)
+{
+    if (m_prefilled.isEmpty() || name() != m_prefilled || make() == Make::KeyInOrder ||
+        (m_table && !isEmpty()))
+        return false;
+    m_message->showMessage(Severity::Warning,
+                           tr("Enter a name first. “%1” was only prefilled.").arg(m_key->text().left(200)));
+    connect(m_message->addButton(tr("Use This Name"), QStringLiteral("newKeyUsePrefilled")),
+            &QPushButton::clicked, this, [this, action] {
+                m_message->dismiss();
+                m_prefilled.clear();
+                action == m_create ? create(false) : action->click();
+            });
+    focusKey();
+    return true;
+}
+
 /// Only a click on "Create Anyway" writes a value with problems.
 void NewKeyPage::create(bool isClicked)
 {
-    if (!m_create->isEnabled())
+    if (!m_create->isEnabled() || refusesPrefilledName(m_create))
         return;
     m_value->flush();
     if (make() == Make::Directory || (isClicked && hasProblems() && m_value->problems().isCurrent()))
@@ -41,6 +61,8 @@ void NewKeyPage::write()
 
 void NewKeyPage::stage()
 {
+    if (refusesPrefilledName(m_stageButton))
+        return;
     Write typed = typedWrite();
     typed.isTyped = true;
     m_pending.copyMasks({}, typed.key);

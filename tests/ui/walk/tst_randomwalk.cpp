@@ -190,7 +190,8 @@ class TestRandomWalk : public QObject, walk::WalkLocations
         if (id == "keys.revert" || id == "keys.undoDiscard")
             id == "keys.revert" ? forgivePending(view().current().key()) : unwritten.forgiveAll();
         const bool creates = id == "keys.save" && shows("newKeyName");
-        if (creates) // the form shows what it creates, and has no review
+        // The form shows what it creates, and has no review. But a folder's name is only prefilled.
+        if (creates && !textOf("newKeyName").endsWith('/'))
             promised[textOf("newKeyName")] = keys().drafts().newKey().value;
         const QByteArray target = view().currentTarget().bytes;
         const auto *const action = w->view->findChild<QAction *>(QLatin1String(id));

@@ -120,8 +120,11 @@ void KeyNavigator::connectPanel()
         }
         emit targetChanged();
     });
-    connect(&m_panel, &KeyPanel::newKeyRequested, this,
-            [this](const QByteArray &name) { startNewKey(name); });
+    connect(&m_panel, &KeyPanel::newKeyRequested, this, [this](const QByteArray &name) {
+        startNewKey(name);
+        if (NewKeyPage *const form = m_panel.shownForm())
+            form->acceptName(name);
+    });
     connect(&m_panel, &KeyPanel::folderRequested, this, &KeyNavigator::goToFolder);
     connect(&m_panel, &KeyPanel::slotChosen, this, [this](const QByteArray &slot) { showTable(slot, true); });
     connect(&m_panel, &KeyPanel::tableRowOpened, this, [this](const KeyTarget &row) {
