@@ -222,7 +222,8 @@ class Person:
         """Runs an action that copies, and waits until there is something to paste."""
         self.somebody_copies("what was there before")
         self.calls(action)
-        wait_until(lambda: self.desk.clipboard() != b"what was there before", f"{action} copies nothing")
+        # The clipboard is empty while a value is read.
+        wait_until(lambda: self.desk.clipboard() not in (b"what was there before", b""), f"{action} copies nothing")
 
     def somebody_copies(self, text):
         """Another program puts this on the clipboard."""

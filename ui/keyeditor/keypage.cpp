@@ -2,8 +2,10 @@
 #include "ui/keyeditor/keypage.h"
 
 #include "core/base/printable.h"
+#include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "core/keys/similarnames.h"
+#include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "core/values/safefilename.h"
 #include "core/values/valuetext.h"
@@ -241,9 +243,20 @@ void KeyPage::loadFile()
 
 void KeyPage::saveFile()
 {
-    const QString name = safeFileName(m_key.key(), m_key.keys().index().separator());
+    m_files->askSave(fileNameFor(m_key.key()));
+}
+
+void KeyPage::saveVersionToFile(const Entry &version)
+{
+    m_files->askSaveVersion(fileNameFor(version.key), version.value,
+                            m_key.keys().preferences().rules().ruleOf(version.key).encoding);
+}
+
+QString KeyPage::fileNameFor(const QByteArray &key) const
+{
+    const QString name = safeFileName(key, m_key.keys().index().separator());
     const bool isUncertain = m_key.features().completeness == Completeness::Uncertain;
-    m_files->askSave(isUncertain ? salvagedFileName(name, Completeness::Uncertain) : name);
+    return isUncertain ? salvagedFileName(name, Completeness::Uncertain) : name;
 }
 
 void KeyPage::editFormat()

@@ -83,6 +83,8 @@ public:
     /// These two ask for the file.
     void loadFile();
     void saveFile();
+    /// Like saveFile(), for a version of any key. The result is shown in the status line.
+    void saveVersionToFile(const Entry &version);
     /// Hands the keystrokes that the editor holds back to the open key. Call this before another key opens.
     void flush();
     /// The tab of this key was closed. Its draft stays.
@@ -117,6 +119,7 @@ protected:
 private:
     enum Page { EditorPage, SavePage, NoticePage };
     void buildLayout(Link &link);
+    [[nodiscard]] QString fileNameFor(const QByteArray &key) const;
     void showKey();
     void openEditor();
     void connectEditor();

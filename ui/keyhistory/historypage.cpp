@@ -422,8 +422,27 @@ const KeyVersion *HistoryPage::selectedVersion() const
                : &list.model().versionAt(list.selectedRows().front());
 }
 
+std::optional<Entry> HistoryPage::loadedVersion() const
+{
+    const HistoryList &list = m_changes->list();
+    const KeyVersion *const version = selectedVersion();
+    if (!version || list.selectedKeys().size() > 1)
+        return std::nullopt;
+    const int row = list.selectedRows().front();
+    const PastValue state =
+        version->isDeletion ? list.model().valueBefore(row) : list.model().valueAfter(row);
+    if (!state.bytes)
+        return std::nullopt;
+    return Entry{.key = version->key,
+                 .value = *state.bytes,
+                 .modRevision = version->revision,
+                 .lease = state.lease.idIfKnown()};
+}
+
 Call<std::vector<Entry>> HistoryPage::readSelectedVersions() const
 {
+    if (const std::optional<Entry> loaded = loadedVersion())
+        return answered<std::vector<Entry>>(std::vector{*loaded});
     KeyChanges newest;
     QSet<QByteArray> seen;
     for (KeyChange &change : m_changes->list().selectedChanges()) {

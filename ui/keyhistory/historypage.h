@@ -10,6 +10,7 @@
 #include <QWidget>
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 class QAction;
@@ -60,6 +61,8 @@ public:
     [[nodiscard]] QByteArrayList selectedKeys(qsizetype limit) const;
     /// The newest selected version in Each Change; null if none is selected.
     [[nodiscard]] const KeyVersion *selectedVersion() const;
+    /// What readSelectedVersions() would answer, if one key is selected and its value is loaded already.
+    [[nodiscard]] std::optional<Entry> loadedVersion() const;
     /// Reads each key's newest selected version. That of a deletion is the version that was deleted. Fails
     /// with Compacted if a value is gone. Requires selectedVersion().
     [[nodiscard]] Call<std::vector<Entry>> readSelectedVersions() const;

@@ -11,6 +11,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/opentabs.h"
 #include "ui/workspace/savepath.h"
+#include "ui/workspace/workspace.h"
 
 #include <QDir>
 #include <QFile>
@@ -186,22 +187,39 @@ void ValueFiles::save(const QString &path)
 {
     const QByteArray bytes = m_editor->value();
     emit savingFile(path);
+    write(path, bytes, m_editor->chosenEncoding(),
+          [this](Severity severity, const QString &text) { m_bar.showMessage(severity, text); });
+}
+
+void ValueFiles::askSaveVersion(const QString &suggestedName, const QByteArray &bytes,
+                                const Encoding &encoding)
+{
+    askForValueFile(m_openTabs, &m_bar, tr("Save Value to File"), suggestedName,
+                    [this, bytes, encoding](const QString &path) {
+                        write(path, bytes, encoding,
+                              [this](Severity, const QString &text) { Workspace::say(&m_bar, text); });
+                    });
+}
+
+void ValueFiles::write(const QString &path, const QByteArray &bytes, const Encoding &encoding,
+                       const std::function<void(Severity, const QString &)> &report)
+{
     inBackground(
         this,
-        [path, bytes, encoding = m_editor->chosenEncoding()] {
+        [path, bytes, encoding] {
             ValueExit exit;
             exit.countIfSecret(bytes, encoding);
             return std::pair(WholeFile(path, WholeFile::Rights::Usual).write(bytes), exit);
         },
-        [this, path, size = bytes.size()](const std::pair<Result<void>, ValueExit> &saved) {
+        [path, report, size = bytes.size()](const std::pair<Result<void>, ValueExit> &saved) {
             const auto &[written, exit] = saved;
             if (written)
-                m_bar.showMessage(Severity::Note,
-                                  QString(tr("Saved to %1: %2.").arg(shown(path), formatExactSize(size)) +
-                                          u' ' + exitText(exit))
-                                      .trimmed());
+                report(Severity::Note,
+                       QString(tr("Saved to %1: %2.").arg(shown(path), formatExactSize(size)) + u' ' +
+                               exitText(exit))
+                           .trimmed());
             else
-                fail(fileNotWrittenText(shown(path), written.error()));
+                report(Severity::Critical, fileNotWrittenText(shown(path), written.error()));
         });
 }
 

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/severity.h"
+
 #include <QObject>
 #include <QString>
 #include <QTimer>
 
+#include <functional>
 #include <memory>
 
 namespace etcdscope {
@@ -12,6 +15,7 @@ namespace etcdscope {
 class MessageBar;
 class OpenTabs;
 class ValueEditor;
+struct Encoding;
 struct FileWork;
 
 /// Loads a file into a value editor, and saves the value to a file, byte for byte. A worker reads and writes,
@@ -36,6 +40,8 @@ public:
     void load(const QString &path);
     void askSave(const QString &suggestedName);
     void save(const QString &path);
+    /// Saves a value that another view shows in place of the editor. So the result goes to the status line.
+    void askSaveVersion(const QString &suggestedName, const QByteArray &bytes, const Encoding &encoding);
     /// Call this when the editor shows another value. A file that is still being read is dropped, and
     /// messages about the last file go. A file that is being written is still finished.
     void leave();
@@ -50,6 +56,8 @@ signals:
     void fileLoaded(const QString &path);
 
 private:
+    void write(const QString &path, const QByteArray &bytes, const Encoding &encoding,
+               const std::function<void(Severity, const QString &)> &report);
     void loaded(const QString &path, const FileWork &work);
     void showProgress();
     void fail(const QString &text);

@@ -71,6 +71,10 @@ KeyCopier::KeyCopier(const Session &session, Link &link, VersionReader readVersi
     , m_link(link)
     , m_readVersions(std::move(readVersions))
 {
+    connect(&m_waitNote, &QTimer::timeout, this, [this] {
+        m_waitNote.start(3'000); // the status line forgets a note after some seconds
+        emit noted(tr("Copying… The clipboard is empty until this is done."));
+    });
 }
 
 QString KeyCopier::limitText()
@@ -180,10 +184,28 @@ KeyCopier::Copied KeyCopier::valuesOf(const std::vector<Entry> &entries, const Q
     return {text, note, text.toUtf8() == value ? QByteArray() : value};
 }
 
-void KeyCopier::copyUnsavedValue(const QByteArray &key, const QByteArray &value)
+void KeyCopier::copyShownValue(const Entry &entry, const QString &origin)
 {
+    constexpr qsizetype maxBytesAtOnce = qsizetype{2} * 1024 * 1024;
+    if (entry.value.size() > maxBytesAtOnce) {
+        startWaiting();
+        return copyEntries({entry}, origin, valuesOf);
+    }
     cancel();
-    copyEntries({Entry{key, value}}, tr("with your unsaved changes"), valuesOf);
+    const Copied copied = valuesOf({entry}, origin);
+    put(copied, {});
+    // The search for secrets may have to decode the value, so its warning follows from a worker.
+    m_formatting = onWorker(
+        this,
+        [value = entry.value, encoding = m_link.keys().preferences().rules().ruleOf(entry.key).encoding] {
+            ValueExit exit;
+            exit.countIfSecret(value, encoding);
+            return exit;
+        },
+        [this, note = copied.note](const ValueExit &exit) {
+            if (exit.exposedSecretValueCount() > 0)
+                emit noted(note + QStringLiteral(" · ") + exitText(exit));
+        });
 }
 
 void KeyCopier::copyValues(const QByteArrayList &keys)
@@ -281,20 +303,33 @@ void KeyCopier::copyRevisions(const QByteArrayList &keys)
     });
 }
 
-void KeyCopier::readAndCopy(const QByteArrayList &keys, const Format &format)
+void KeyCopier::startWaiting()
 {
     cancel();
+    QGuiApplication::clipboard()->clear();
+    m_waitNote.start(200); // a shorter wait would only flicker
+}
+
+void KeyCopier::finish(const QString &note)
+{
+    m_waitNote.stop();
+    emit noted(note);
+}
+
+void KeyCopier::readAndCopy(const QByteArrayList &keys, const Format &format)
+{
+    startWaiting();
     m_reading = m_readVersions();
     const bool isPast = m_reading.isActive();
     if (!isPast)
         m_reading = readKeys(m_store, {keys.begin(), keys.end()}, {}, DeniedKeys::Fail);
     m_reading.then(this, [this, isPast, format](Result<std::vector<Entry>> entries) {
         if (!entries && entries.error().kind == ErrorKind::Compacted)
-            return emit noted(tr("Nothing was copied: the value of this version is unavailable"));
+            return finish(tr("Nothing was copied: the value of this version is unavailable"));
         if (!entries)
-            return emit noted(tr("Nothing was copied. %1").arg(errorSentence(entries.error())));
+            return finish(tr("Nothing was copied. %1").arg(errorSentence(entries.error())));
         if (entries->empty())
-            return emit noted(tr("Nothing was copied: the key no longer exists"));
+            return finish(tr("Nothing was copied: the key no longer exists"));
         const qint64 revision = entries->front().modRevision;
         copyEntries(std::move(*entries),
                     isPast && revision > 0 ? positionText(m_store.features(), revision) : QString(), format);
@@ -317,14 +352,14 @@ void KeyCopier::copyEntries(std::vector<Entry> entries, const QString &origin, c
 
 void KeyCopier::put(const Copied &copied, const ValueExit &exit)
 {
-    emit noted(copied.text ? etcdscope::copyValues(*copied.text, exit, copied.note, copied.bytes)
-                           : copied.note);
+    finish(copied.text ? etcdscope::copyValues(*copied.text, exit, copied.note, copied.bytes) : copied.note);
 }
 
 void KeyCopier::cancel()
 {
     m_reading.cancel();
     m_formatting.cancel();
+    m_waitNote.stop();
 }
 
 } // namespace etcdscope

@@ -9,6 +9,7 @@
 #include <QByteArrayList>
 #include <QObject>
 #include <QStringList>
+#include <QTimer>
 
 #include <functional>
 #include <optional>
@@ -47,10 +48,11 @@ public:
     void copyKeys(const QByteArrayList &keys);
     void copyGet(const QByteArrayList &keys);
     void copyRemove(const QByteArrayList &keys);
-    /// For a value that the editor shows and the server does not have.
-    void copyUnsavedValue(const QByteArray &key, const QByteArray &value);
+    /// Copies a value that is on the screen, without a request. `origin` is added to the note.
+    void copyShownValue(const Entry &entry, const QString &origin);
 
-    // These read the values first.
+    // These read the values first. They empty the clipboard at once, so that no older text can be pasted in
+    // place of the values, and noted() tells of a long wait.
     void copyValues(const QByteArrayList &keys);
     void copyPut(const QByteArrayList &keys);
     /// An object with a member for each key. Its value is the JSON that the key holds; any other text is a
@@ -89,6 +91,8 @@ private:
     [[nodiscard]] static Copied commandsOf(const std::vector<Entry> &entries, const Command &command,
                                            const std::optional<EtcdctlAccess> &access = {});
 
+    void startWaiting();
+    void finish(const QString &note);
     /// Keys that no longer exist are left out.
     void readAndCopy(const QByteArrayList &keys, const Format &format);
     void copyEntries(std::vector<Entry> entries, const QString &origin, const Format &format);
@@ -103,6 +107,7 @@ private:
     const VersionReader m_readVersions;
     Call<std::vector<Entry>> m_reading;
     Call<void> m_formatting;
+    QTimer m_waitNote;
 };
 
 } // namespace etcdscope

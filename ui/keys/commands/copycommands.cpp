@@ -4,6 +4,7 @@
 #include "core/net/unixendpoint.h"
 #include "core/session/clusterlink.h"
 #include "core/session/session.h"
+#include "ui/keyhistory/historypage.h"
 #include "ui/keys/clipboard/keycopier.h"
 #include "ui/keys/clipboard/keymimedata.h"
 #include "ui/keys/clipboard/keypaste.h"
@@ -11,12 +12,14 @@
 #include "ui/keys/commands/keycontext.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
+#include "ui/text/storetext.h"
 
 #include <QByteArrayList>
 #include <QClipboard>
 #include <QGuiApplication>
 
 #include <memory>
+#include <optional>
 #include <utility>
 
 namespace etcdscope {
@@ -65,10 +68,18 @@ bool showsUnsavedValue(const KeyContext &context)
 
 void copyShownValue(const KeyContext &context)
 {
-    if (showsUnsavedValue(context))
-        context.copier.copyUnsavedValue(context.key.key(), context.key.value());
-    else if (const QByteArrayList keys = keysToCopy(context, false); !keys.isEmpty())
+    const HistoryPage *const history = context.panel.historyWithVersion();
+    if (const std::optional<Entry> version = history ? history->loadedVersion() : std::nullopt) {
+        const qint64 revision = version->modRevision;
+        context.copier.copyShownValue(*version,
+                                      revision > 0 ? positionText(context.features(), revision) : QString());
+    } else if (!history && context.isOpenKey() && context.key.hasValue()) {
+        context.copier.copyShownValue({.key = context.key.key(), .value = context.key.value()},
+                                      showsUnsavedValue(context) ? KeyCopier::tr("with your unsaved changes")
+                                                                 : QString());
+    } else if (const QByteArrayList keys = keysToCopy(context, false); !keys.isEmpty()) {
         context.copier.copyValues(keys);
+    }
 }
 
 void copyRows(const KeyContext &context, bool isCut)

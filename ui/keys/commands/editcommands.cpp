@@ -291,24 +291,26 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
                                                      .takes = Takes::Rows,
                                                      .whyNot = needsStoredRow,
                                                      .run = startDelete}),
-        openKeyFirst({.id = "keys.openExternally",
-                      .text = tr("Open in Externa&l Editor"),
-                      .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_E,
-                      .section = MenuSection::OpenKey,
-                      .places = {KeyMenu},
-                      .takes = Takes::OneRow,
-                      .whyNot =
-                          [](const KeyContext &c) {
-                              if (!c.features().changes)
-                                  return unchangeableText();
-                              return c.key.hasValue() ? QString() : tr("No value is open.");
-                          },
-                      .run =
-                          [](const KeyContext &c) {
-                              c.panel.tabBar().pin(
-                                  c.key.key()); // pin the key's tab: closing it would remove the file
-                              c.external.open();
-                          }}),
+        extendToVersions(
+            [](const KeyContext &c, const Entry &version) { c.external.openReadOnly(version); },
+            openKeyFirst({.id = "keys.openExternally",
+                          .text = tr("Open in Externa&l Editor"),
+                          .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_E,
+                          .section = MenuSection::OpenKey,
+                          .places = {KeyMenu},
+                          .takes = Takes::OneRow,
+                          .whyNot =
+                              [](const KeyContext &c) {
+                                  if (!c.features().changes)
+                                      return unchangeableText();
+                                  return c.key.hasValue() ? QString() : tr("No value is open.");
+                              },
+                          .run =
+                              [](const KeyContext &c) {
+                                  c.panel.tabBar().pin(
+                                      c.key.key()); // pin the key's tab: closing it would remove the file
+                                  c.external.open();
+                              }})),
     };
 }
 

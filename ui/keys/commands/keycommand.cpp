@@ -1,13 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/commands/keycommand.h"
 
+#include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "core/query/keybatches.h"
 #include "ui/keyeditor/keypage.h"
+#include "ui/keyhistory/historypage.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/results/resultbar.h"
 #include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/parts/keypanel.h"
+#include "ui/text/errortext.h"
+
+#include <memory>
+#include <vector>
 
 namespace etcdscope {
+
+namespace {
+
+bool showsOtherVersionThanEditor(const KeyContext &context)
+{
+    const HistoryPage *const history = context.panel.historyWithVersion();
+    if (!history)
+        return false;
+    const KeyVersion &version = *history->selectedVersion();
+    if (version.isDeletion || context.keys().pending().hasValue(version.key))
+        return true;
+    if (context.key.key() == version.key && context.key.current())
+        return context.key.current()->modRevision != version.revision;
+    const auto stored = indexedItem(context.keys().index(), version.key);
+    return !stored || stored->modRevision != version.revision;
+}
+
+} // namespace
 
 QList<KeyCommand> KeyCommands::all(const StoreFeatures &features)
 {
@@ -100,6 +126,28 @@ KeyCommand KeyCommands::openKeyFirst(KeyCommand command)
     };
     command.run = [mustOpen, runWhenRead, otherwise = command.run](const KeyContext &context) {
         mustOpen(context) ? runWhenRead(context) : otherwise(context);
+    };
+    return command;
+}
+
+KeyCommand KeyCommands::extendToVersions(void (*use)(const KeyContext &, const Entry &), KeyCommand command)
+{
+    command.whyNot = [otherwise = command.whyNot](const KeyContext &context) {
+        return showsOtherVersionThanEditor(context) ? QString() : otherwise(context);
+    };
+    command.run = [use, otherwise = command.run](const KeyContext &context) {
+        if (!showsOtherVersionThanEditor(context))
+            return otherwise(context);
+        const auto reading = std::make_shared<Call<std::vector<Entry>>>(
+            context.panel.historyWithVersion()->readSelectedVersions());
+        reading->then(&context.page, [reading, context, use](const Result<std::vector<Entry>> &versions) {
+            if (versions)
+                use(context, versions->front());
+            else if (versions.error().kind == ErrorKind::Compacted)
+                context.showStatus(tr("The value of this version is unavailable. Select another version."));
+            else
+                context.showStatus(errorSentence(versions.error()));
+        });
     };
     return command;
 }

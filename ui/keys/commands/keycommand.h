@@ -105,6 +105,9 @@ private:
     static KeyCommand extendToSearchResults(ResultAction action, KeyCommand command);
     /// Returns `command`, changed to open its target first if that is one key and not open yet.
     static KeyCommand openKeyFirst(KeyCommand command);
+    /// Returns `command`, changed to call `use` instead while a History shows a version that the key's editor
+    /// does not show. `use` gets that version once it is read.
+    static KeyCommand extendToVersions(void (*use)(const KeyContext &, const Entry &), KeyCommand command);
 };
 
 } // namespace etcdscope

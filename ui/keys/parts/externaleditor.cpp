@@ -20,6 +20,7 @@
 #include "ui/workspace/writetarget.h"
 
 #include <QDir>
+#include <QFile>
 #include <QProcess>
 #include <QPushButton>
 
@@ -35,6 +36,14 @@ struct ExternalEditor::Prepared
     QStringList commandLine = {};
     bool isEditable = false;
     bool isSecret = false;
+    bool isReadOnly = false;
+
+    static std::shared_ptr<ExternalFile> newFile()
+    {
+        const ExternalEditorSettings &settings = externalEditorSettings();
+        return std::make_shared<ExternalFile>(ExternalFile::newFolderIn(
+            settings.runtimeFolder.isEmpty() ? settings.folder : settings.runtimeFolder));
+    }
 
     /// Converts the value to the file's text and checks it for secrets. Call it on a worker.
     void prepareFileText(const QString &command)
@@ -47,6 +56,8 @@ struct ExternalEditor::Prepared
             record.fileName =
                 ExternalFile::nameFor(key, detectSyntax(key, text.text, decoderOf(used.format).syntax));
         }
+        if (isReadOnly) // the editor may show several versions of the key side by side
+            record.fileName.prepend(QStringLiteral("r%1-").arg(record.draft.base.modRevision));
         record.exported = value;
         record.fileValue = value;
         record.fileText = text.text;
@@ -116,8 +127,6 @@ void ExternalEditor::open()
     m_key.keys().drafts().collect(m_key.key());
     if (const ValueEditor &editor = m_page.editor(); editor.isBlocked())
         return m_failure->showMessage(Severity::Critical, editor.problem());
-    const ExternalEditorSettings settings = externalEditorSettings();
-    const QString root = settings.runtimeFolder.isEmpty() ? settings.folder : settings.runtimeFolder;
     const ExternalEdit *const edit = editOf(m_key.key());
     const Draft fresh{.key = m_key.key(),
                       .base = m_key.base(),
@@ -125,17 +134,31 @@ void ExternalEditor::open()
                       .value = m_key.value()};
     Prepared prepared =
         edit ? Prepared{edit->file(), edit->record()}
-             : Prepared{std::make_shared<ExternalFile>(ExternalFile::newFolderIn(root)),
+             : Prepared{Prepared::newFile(),
                         {.owner = recoveryOwnerId(),
                          .draft = m_key.draft() ? *m_key.draft() : fresh,
                          .encoding = m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding}};
     if (!m_key.draft())
         prepared.record.draft = fresh;
+    prepareOnWorker(prepared);
+}
+
+/// The record has no owner, so the next start removes a file that a crash has left.
+void ExternalEditor::openReadOnly(const Entry &version)
+{
+    prepareOnWorker({.file = Prepared::newFile(),
+                     .record = {.draft = {.key = version.key, .base = version, .value = version.value},
+                                .encoding = m_key.keys().preferences().rules().ruleOf(version.key).encoding},
+                     .isReadOnly = true});
+}
+
+void ExternalEditor::prepareOnWorker(Prepared prepared)
+{
     prepared.record.encoding.secrets = m_key.keys().preferences().rules().secrets();
     m_opening = onWorker(
         this,
-        [prepared, settings]() mutable {
-            prepared.prepareFileText(settings.command);
+        [prepared, command = externalEditorSettings().command]() mutable {
+            prepared.prepareFileText(command);
             return prepared;
         },
         [this](const Prepared &completed) { confirmAndLaunch(completed); });
@@ -144,22 +167,24 @@ void ExternalEditor::open()
 void ExternalEditor::confirmAndLaunch(Prepared prepared)
 {
     if (!prepared.isEditable)
-        return m_failure->showMessage(
-            Severity::Critical,
+        return showFailure(
+            prepared,
             tr("This value cannot be edited as text. Choose its format, or use Save Value to File."));
     if (prepared.commandLine.isEmpty())
-        return showStartFailure();
+        return showFailure(prepared, startFailureText());
     const bool needsConsent = prepared.isSecret || m_session.settings().environment.isProduction();
     if (!needsConsent || std::exchange(prepared.record.isSensitive, true))
         return launch(prepared);
-    ask(m_page,
+    ask(prepared.isReadOnly ? *m_page.parentWidget() : m_page, // a History covers the key's page
         {.name = "externalConsent",
          .title = (prepared.isSecret ? tr("Write the secret %1 from %2 to a temporary file?")
                                      : tr("Write %1 from the production cluster %2 to a temporary file?"))
                       .arg(printable(prepared.record.draft.key.left(200)), m_target.text()),
-         .text =
-             tr("The file is not encrypted, and only you can read it. It is removed when you close the key's "
-                "tab and have no unsaved edit. Your editor may keep its own copies."),
+         .text = prepared.isReadOnly
+                     ? tr("The file is not encrypted, and only you can read it. It is removed when you close "
+                          "the connection. Your editor may keep its own copies.")
+                     : tr("The file is not encrypted, and only you can read it. It is removed when you close "
+                          "the key's tab and have no unsaved edit. Your editor may keep its own copies."),
          .answers = {{tr("Open in External Editor"), "externalConsent.open",
                       [this, prepared] { launch(prepared); }, ButtonRole::Main}},
          .cancel = {.name = "externalConsent.cancel"}});
@@ -167,6 +192,8 @@ void ExternalEditor::confirmAndLaunch(Prepared prepared)
 
 void ExternalEditor::launch(const Prepared &prepared)
 {
+    if (prepared.isReadOnly)
+        return launchReadOnly(prepared);
     const ExternalRecord &record = prepared.record;
     // If the key already has a file, overwrite it only if it is out of date and has no newer text.
     if (ExternalEdit *const edit = editOf(record.draft.key)) {
@@ -174,16 +201,14 @@ void ExternalEditor::launch(const Prepared &prepared)
                                                       edit->record().draft.value != record.exported);
         if (hasNewerText ||
             (edit->record().fileText == record.fileText && edit->record().draft.base == record.draft.base)) {
-            startEditor(prepared.commandLine);
+            startEditor(prepared);
             return;
         }
     }
-    if (const Result<void> written = prepared.file->write(record, record.fileText); !written)
-        return m_failure->showMessage(
-            Severity::Critical,
-            withRawError(tr("The temporary file could not be written."), written.error().detail));
+    if (!writeFile(prepared))
+        return;
     ExternalEdit *const former = editOf(record.draft.key);
-    if (!startEditor(prepared.commandLine) && !former)
+    if (!startEditor(prepared) && !former)
         return;
     if (former)
         endEdit(former);
@@ -192,23 +217,50 @@ void ExternalEditor::launch(const Prepared &prepared)
     addEdit(prepared.file, record);
 }
 
-bool ExternalEditor::startEditor(const QStringList &commandLine)
+void ExternalEditor::launchReadOnly(const Prepared &prepared)
 {
-    const bool isStarted = QProcess::startDetached(commandLine.first(), commandLine.mid(1));
+    if (!writeFile(prepared))
+        return;
+    QFile::setPermissions(prepared.file->path(prepared.record), QFile::ReadOwner);
+    if (!startEditor(prepared))
+        return;
+    m_readOnlyFiles += prepared.file;
+    emit statusMessageRequested(tr("Opened a read-only copy of this version."));
+}
+
+bool ExternalEditor::writeFile(const Prepared &prepared)
+{
+    const Result<void> written = prepared.file->write(prepared.record, prepared.record.fileText);
+    if (!written)
+        showFailure(prepared,
+                    withRawError(tr("The temporary file could not be written."), written.error().detail));
+    return bool(written);
+}
+
+bool ExternalEditor::startEditor(const Prepared &prepared)
+{
+    const bool isStarted = QProcess::startDetached(prepared.commandLine.first(), prepared.commandLine.mid(1));
     if (!isStarted)
-        showStartFailure();
+        showFailure(prepared, startFailureText());
     return isStarted;
 }
 
-void ExternalEditor::showStartFailure()
+/// A version is opened from a History, which covers the key's page with its message bar.
+void ExternalEditor::showFailure(const Prepared &prepared, const QString &text)
+{
+    if (prepared.isReadOnly)
+        emit statusMessageRequested(text);
+    else
+        m_failure->showMessage(Severity::Critical, text);
+}
+
+QString ExternalEditor::startFailureText()
 {
     const QString &command = externalEditorSettings().command;
-    m_failure->showMessage(Severity::Critical,
-                           command.isEmpty()
-                               ? tr("No text editor was found. Enter its command in Settings.")
-                               : tr("“%1” could not be started. Check the command in Settings. A terminal "
-                                    "editor needs a terminal, as in “xterm -e vim”.")
-                                     .arg(command));
+    return command.isEmpty() ? tr("No text editor was found. Enter its command in Settings.")
+                             : tr("“%1” could not be started. Check the command in Settings. A terminal "
+                                  "editor needs a terminal, as in “xterm -e vim”.")
+                                   .arg(command);
 }
 
 ExternalEdit *ExternalEditor::addEdit(const std::shared_ptr<ExternalFile> &file, const ExternalRecord &record)
@@ -287,6 +339,7 @@ int ExternalEditor::countEditsAtRisk()
 
 void ExternalEditor::close()
 {
+    m_readOnlyFiles.clear();
     for (ExternalEdit *edit : std::exchange(m_edits, {})) {
         edit->disconnect(this);
         edit->readNow();

@@ -18,6 +18,7 @@ class MessageBar;
 class OpenKey;
 class Session;
 class WriteTarget;
+struct Entry;
 struct ExternalRecord;
 
 /// Implements Open in External Editor: it asks for consent, and shows a status bar above the value. It owns
@@ -32,6 +33,8 @@ public:
                    QObject *parent);
 
     void open();
+    /// Opens a read-only copy of a version of any key. Its file is never read back, and stays until close().
+    void openReadOnly(const Entry &version);
     /// Reads all files. Returns how many have text that cannot be applied, and that close() would remove.
     [[nodiscard]] int countEditsAtRisk();
     /// Applies and removes all files, except where outlivesTab(). Call it before the view is destroyed.
@@ -43,10 +46,14 @@ signals:
 private:
     struct Prepared;
 
+    void prepareOnWorker(Prepared prepared);
     void confirmAndLaunch(Prepared prepared);
     void launch(const Prepared &prepared);
-    bool startEditor(const QStringList &commandLine);
-    void showStartFailure();
+    void launchReadOnly(const Prepared &prepared);
+    bool writeFile(const Prepared &prepared);
+    bool startEditor(const Prepared &prepared);
+    void showFailure(const Prepared &prepared, const QString &text);
+    [[nodiscard]] static QString startFailureText();
     ExternalEdit *addEdit(const std::shared_ptr<ExternalFile> &file, const ExternalRecord &record);
     void endEdit(ExternalEdit *edit);
     void endEditOfClosedTab(const QByteArray &key);
@@ -66,6 +73,7 @@ private:
     MessageBar *m_status;
     MessageBar *m_failure;
     QList<ExternalEdit *> m_edits;
+    QList<std::shared_ptr<ExternalFile>> m_readOnlyFiles;
     const ExternalEdit *m_shown = nullptr; // the edit that m_status describes
     QString m_recoveredOwner;
     Call<void> m_opening;
