@@ -1,5 +1,5 @@
 # One folder a room of ui.
-foreach(folder widgets query replace keys log locks connections tunnel objects timeline traffic datadir review walk window)
+foreach(folder widgets query replace keys log locks connections tunnel objects timeline traffic datadir review targets walk window)
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
     add_subdirectory(${folder})
   endif()
