@@ -31,9 +31,10 @@ std::unique_ptr<ServerStream> GatewayChannel::open(const Method &method,
     if (!body)
         return std::make_unique<FailedStream>(
             Error::local(QStringLiteral("the request has no JSON form: a text in it is not UTF-8")));
-    return std::make_unique<GatewayStream>(network(),
-                                           networkRequest(m_prefix + method.gatewayPath, method, options),
-                                           *body, method, sink, options.maxMessageSize);
+    QNetworkRequest post = networkRequest(m_prefix + method.gatewayPath, method, options);
+    // Without this header, etcd can take the call for one by the user of the server's own certificate.
+    post.setRawHeader("Accept", "application/json");
+    return std::make_unique<GatewayStream>(network(), post, *body, method, sink, options.maxMessageSize);
 }
 
 } // namespace etcdscope
