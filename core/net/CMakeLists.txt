@@ -40,6 +40,7 @@ etcdscope_room(
   outgoingstream.h
   pathprefix.cpp
   pathprefix.h
+  pinnedconnection.cpp
   pinnedconnection.h
   redirects.h
   refusedreply.cpp
@@ -83,6 +84,8 @@ etcdscope_room(
   unixendpoint.cpp
   unixendpoint.h
   v2hazard.h
+  writeconnections.cpp
+  writeconnections.h
   USES
   base
   text

@@ -3,22 +3,34 @@
 
 #include "core/base/error.h"
 
+#include <QByteArrayList>
 #include <QHash>
 #include <QObject>
 #include <QSet>
 #include <QUrl>
 
+#include <functional>
+#include <map>
+#include <memory>
+
 namespace etcdscope {
 
+class WriteConnections;
+
 /// Ties a session to the first cluster ID that it sees. An endpoint with another ID is *foreign*. Both APIs
-/// check every response, and write only to an endpoint that has shown the ID since its last failure.
+/// check every response. They write only to an endpoint that has shown the ID since its last failure, and
+/// only over a connection that has shown it too, see WriteConnections.
 class ClusterIdentity final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ClusterIdentity)
 
 public:
-    ClusterIdentity() = default;
+    /// A proxy may pass each of these to another server.
+    enum class Protocol { Grpc, Gateway, V2 };
+
+    /// `isJobWritingTo` tells whether a job is writing to an endpoint, even if it is between two requests.
+    explicit ClusterIdentity(std::function<bool(const QUrl &)> isJobWritingTo);
 
     [[nodiscard]] quint64 id() const { return m_id; } ///< 0 = none was seen yet
 
@@ -31,6 +43,7 @@ public:
     {
         return m_id != 0 && !m_verified.contains(endpoint);
     }
+    [[nodiscard]] std::shared_ptr<WriteConnections> writeConnections(const QUrl &endpoint, Protocol protocol);
     /// Endpoints that split off with --force-new-cluster. verify() rejects them despite their equal ID.
     [[nodiscard]] QSet<QUrl> &splitOffEndpoints() { return m_splitOff; }
 
@@ -45,7 +58,17 @@ public:
     [[nodiscard]] static Error mismatch(RequestFate fate);
     [[nodiscard]] static bool isMismatch(const Error &error);
 
+signals:
+    /// Another cluster has answered at `endpoint` while the session was writing there. The signal comes at
+    /// once without keys, and again for each write that may have been applied to that cluster. It is emitted
+    /// inside the code that reads an answer, so a direct slot must not start or cancel requests.
+    void writesInterrupted(const QUrl &endpoint, const QByteArrayList &strayKeys);
+
 private:
+    [[nodiscard]] QList<WriteConnections *> connectionsTo(const QUrl &endpoint) const;
+
+    const std::function<bool(const QUrl &)> m_isJobWritingTo;
+    std::map<std::pair<QUrl, Protocol>, std::shared_ptr<WriteConnections>> m_writeConnections;
     quint64 m_id = 0;
     QSet<QUrl> m_verified;
     QSet<QUrl> m_splitOff;

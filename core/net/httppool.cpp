@@ -53,7 +53,8 @@ QNetworkReply *HttpPool::send(QNetworkAccessManager &owner, Operation operation,
                               const QNetworkRequest &request, QIODevice *body)
 {
     const QByteArray origin = EndpointSet::hostAndPort(request.url());
-    const QList<HttpPool *> pools = poolsOf(owner);
+    QList<HttpPool *> pools = poolsOf(owner);
+    pools.removeIf([](const HttpPool *pool) { return pool->m_isReserved; });
     const auto found =
         std::ranges::find_if(pools, [&origin](const HttpPool *pool) { return pool->isFreeFor(origin); });
     if (found == pools.end() && pools.size() >= maxPools)
@@ -62,6 +63,18 @@ QNetworkReply *HttpPool::send(QNetworkAccessManager &owner, Operation operation,
     QNetworkReply *const reply = pool->createRequest(operation, request, body);
     reply->setParent(&owner); // so the reply is deleted before its pool, which is also a child of `owner`
     pool->m_lastReplies.insert(origin, reply);
+    return reply;
+}
+
+QNetworkReply *HttpPool::sendWith(QPointer<QObject> &pool, QNetworkAccessManager &owner, Operation operation,
+                                  const QNetworkRequest &request, QIODevice *body)
+{
+    if (!pool)
+        pool = new HttpPool(owner);
+    auto *const reserved = qobject_cast<HttpPool *>(pool);
+    reserved->m_isReserved = true;
+    QNetworkReply *const reply = reserved->createRequest(operation, request, body);
+    reply->setParent(&owner);
     return reply;
 }
 

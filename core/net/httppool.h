@@ -24,6 +24,10 @@ public:
     /// nothing, if all pools are busy.
     [[nodiscard]] static QNetworkReply *send(QNetworkAccessManager &owner, Operation operation,
                                              const QNetworkRequest &request, QIODevice *body);
+    /// Sends the request with `pool`, which send() never chooses. If `pool` is null, it is set to a new one.
+    [[nodiscard]] static QNetworkReply *sendWith(QPointer<QObject> &pool, QNetworkAccessManager &owner,
+                                                 Operation operation, const QNetworkRequest &request,
+                                                 QIODevice *body);
     static void closeConnections(const QNetworkAccessManager &owner);
 
 private:
@@ -31,6 +35,7 @@ private:
     [[nodiscard]] bool isFreeFor(const QByteArray &origin) const;
 
     QHash<QByteArray, QPointer<QNetworkReply>> m_lastReplies; // by "host:port"
+    bool m_isReserved = false;                                // for sendWith()
 };
 
 } // namespace etcdscope

@@ -249,13 +249,20 @@ QNetworkReply *NetworkAccess::openStream(const QNetworkRequest &request, QIODevi
     if (!call.pinned)
         return sessionFor(request.url(), call.connection)->open(request, outgoingData, this);
 
-    auto *session = qobject_cast<Http2Session *>(call.pinned->m_session);
-    if (session && session->acceptsRequests())
+    PinnedConnection &pinned = *call.pinned;
+    auto *session = qobject_cast<Http2Session *>(pinned.m_session);
+    if (pinned.isOpen())
         return session->open(request, outgoingData, this);
-    call.pinned->m_session = session = newSession(request.url(), call.connection);
+    pinned.m_wasLost = std::exchange(pinned.m_wasOpened, true);
+    if (pinned.m_kind == PinnedConnection::Kind::SharedHttp2 &&
+        (!pinned.m_wasLost || pinned.m_mayReconnect)) {
+        pinned.m_session = session = sessionFor(request.url(), call.connection);
+        return session->open(request, outgoingData, this);
+    }
+    pinned.m_session = session = newSession(request.url(), call.connection);
     connect(session, &Http2Session::ended, session, &QObject::deleteLater);
     QNetworkReply *const reply = session->open(request, outgoingData, this);
-    if (std::exchange(call.pinned->m_wasOpened, true))
+    if (pinned.m_wasLost)
         session->close(); // the first connection is lost, so the reply fails before anything is sent
     return reply;
 }
@@ -322,6 +329,7 @@ QNetworkReply *NetworkAccess::viaQt(Operation operation, QNetworkRequest request
                              "Basic " +
                                  QString(by.user() + QLatin1Char(':') + by.password()).toUtf8().toBase64());
 
+    const bool isPinned = call.pinned && call.pinned->m_kind == PinnedConnection::Kind::Http1;
     OnceOnlyBody *body = nullptr;
     if (operation == PostOperation || operation == PutOperation || operation == DeleteOperation ||
         operation == CustomOperation) {
@@ -330,12 +338,20 @@ QNetworkReply *NetworkAccess::viaQt(Operation operation, QNetworkRequest request
             operation = CustomOperation;
             request.setAttribute(QNetworkRequest::CustomVerbAttribute, QByteArrayLiteral("DELETE"));
         }
-        body = new OnceOnlyBody(outgoingData ? outgoingData->readAll() : QByteArray());
+        const QByteArray bytes = outgoingData ? outgoingData->readAll() : QByteArray();
+        // Only a request with a body can be withheld, see PinnedConnection::follow(). "&" is an empty form.
+        body = new OnceOnlyBody(isPinned && bytes.isEmpty() ? QByteArrayLiteral("&") : bytes);
         request.setAttribute(QNetworkRequest::DoNotBufferUploadDataAttribute, true);
         request.setHeader(QNetworkRequest::ContentLengthHeader, body->bytesAvailable());
         outgoingData = body;
     }
-    QNetworkReply *reply = tls ? HttpPool::send(*this, operation, request, outgoingData) : nullptr;
+    QNetworkReply *reply = nullptr;
+    if (isPinned) {
+        reply = HttpPool::sendWith(call.pinned->m_session, *this, operation, request, outgoingData);
+        call.pinned->follow(reply, call.mutates ? body : nullptr);
+    } else if (tls) {
+        reply = HttpPool::send(*this, operation, request, outgoingData);
+    }
     if (!reply)
         reply = QNetworkAccessManager::createRequest(operation, request, outgoingData);
     if (body)

@@ -12,6 +12,12 @@ OnceOnlyBody::OnceOnlyBody(const QByteArray &body, QObject *parent)
     open(QIODevice::ReadOnly | QIODevice::Unbuffered);
 }
 
+bool OnceOnlyBody::withhold()
+{
+    m_isWithheld = m_read == 0;
+    return m_isWithheld;
+}
+
 qint64 OnceOnlyBody::bytesAvailable() const
 {
     return m_body.size() - m_read + QIODevice::bytesAvailable();
@@ -19,6 +25,8 @@ qint64 OnceOnlyBody::bytesAvailable() const
 
 qint64 OnceOnlyBody::readData(char *data, qint64 maxSize)
 {
+    if (m_isWithheld)
+        return 0;
     const qint64 size = qMin<qint64>(maxSize, m_body.size() - m_read);
     if (size == 0)
         return -1;

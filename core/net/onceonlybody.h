@@ -17,6 +17,9 @@ class OnceOnlyBody final : public QIODevice
 public:
     explicit OnceOnlyBody(const QByteArray &body, QObject *parent = nullptr);
 
+    /// Gives out no byte from now on. Returns false, and does nothing, if reading has begun.
+    [[nodiscard]] bool withhold();
+
     [[nodiscard]] bool isSequential() const override { return true; }
     /// Qt tries to rewind, and QIODevice::seek() would log a warning.
     bool seek(qint64) override { return false; }
@@ -30,6 +33,7 @@ protected:
 private:
     QByteArray m_body;
     qint64 m_read = 0;
+    bool m_isWithheld = false;
 };
 
 } // namespace etcdscope

@@ -3,6 +3,7 @@
 
 #include "core/net/http2reply.h"
 #include "core/net/networkaccess.h"
+#include "core/net/pinnedconnection.h"
 #include "core/net/tlscause.h"
 #include "core/net/tlstrust.h"
 
@@ -44,6 +45,8 @@ std::pair<ErrorKind, RequestFate> classify(const QNetworkReply &reply)
 {
     if (reply.property(NetworkAccess::RefusedProperty).toBool())
         return {ErrorKind::ReadOnly, RequestFate::NotSent};
+    if (reply.property(PinnedConnection::withheldProperty).toBool())
+        return {ErrorKind::Network, RequestFate::NotSent};
     if (reply.property(NetworkAccess::DeadlineProperty).toBool())
         return {ErrorKind::Timeout, RequestFate::MaybeSent};
     if (reply.property(NetworkAccess::ConnectionsLostProperty).toBool())
@@ -153,6 +156,8 @@ Error transportError(const QNetworkReply &reply)
     }
     if (reply.property(NetworkAccess::ConnectionsLostProperty).toBool())
         error.detail = QStringLiteral("the server closed every connection at once");
+    if (reply.property(PinnedConnection::withheldProperty).toBool())
+        error.detail = QStringLiteral("not sent, because its connection was closed");
     if (error.kind == ErrorKind::Tls) {
         error.tlsCause = tlsCauseOf(reply);
         if (const QString errors = reply.property(CertificateErrorsProperty).toString(); !errors.isEmpty())

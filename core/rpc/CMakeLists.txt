@@ -39,6 +39,8 @@ etcdscope_room(
   clusterchannel.h
   clusterstream.cpp
   clusterstream.h
+  connectioncheck.cpp
+  connectioncheck.h
   credentials.h
   endpointchannel.cpp
   endpointchannel.h

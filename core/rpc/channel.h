@@ -42,7 +42,7 @@ struct CallOptions
     /// The call goes to this address and to no other, with credentials as for Channel::at(). Empty = to the
     /// endpoint in use, with failover.
     QUrl member = {};
-    std::shared_ptr<PinnedConnection> pinned = {}; ///< only with `member`; the gateway ignores it
+    std::shared_ptr<PinnedConnection> pinned = {}; ///< see PinnedConnection
     /// The response may be so long that finding out whether the server compresses is worth a round trip.
     bool isBulk = false;
 };

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rpc/clusterstream.h"
 
+#include "core/net/writeconnections.h"
 #include "core/rpc/clusterchannel.h"
+#include "core/rpc/connectioncheck.h"
 #include "core/rpc/methods.h"
 #include "core/rpc/status.h"
 
@@ -19,6 +21,11 @@ constexpr qint64 longestFirst = 64 * 1024;
 bool mayAskAgain(const Authenticator &authenticator)
 {
     return !authenticator.isRefused() && authenticator.error()->kind == ErrorKind::Unauthenticated;
+}
+
+Error channelClosed()
+{
+    return {.kind = ErrorKind::Network, .detail = QStringLiteral("the channel was closed")};
 }
 
 } // namespace
@@ -62,11 +69,28 @@ ClusterIdentity *ClusterStream::identity() const
     return m_channel && m_options.member.isEmpty() ? m_channel->m_identity.get() : nullptr;
 }
 
+/// Precondition: there is an identity().
+std::shared_ptr<WriteConnections> ClusterStream::writeConnections() const
+{
+    using enum ClusterIdentity::Protocol;
+    return identity()->writeConnections(m_endpoint, m_channel->isIncremental() ? Grpc : Gateway);
+}
+
+bool ClusterStream::isWrite() const
+{
+    return m_method.mutates && !m_options.readOnly;
+}
+
+bool ClusterStream::mayBorrowConnection() const
+{
+    return identity() && !isWrite() && m_method.kind == Method::Kind::Unary &&
+           m_options.connection == ConnectionKind::Usual;
+}
+
 /// Other calls are verified by the header of their answer. A snapshot has none.
 bool ClusterStream::awaitsVerifying() const
 {
-    const bool writes = m_method.mutates && !m_options.readOnly && isAuthenticated();
-    return (writes || &m_method == &methods::snapshot) && identity() &&
+    return (isWrite() || &m_method == &methods::snapshot) && identity() &&
            identity()->needsVerifying(m_channel->endpoint());
 }
 
@@ -122,7 +146,48 @@ void ClusterStream::awaitChoice()
 
 void ClusterStream::attempt()
 {
+    m_endpoint = m_options.member.isEmpty() ? m_channel->endpoint() : m_options.member;
+    if (!isWrite() || !identity() || identity()->id() == 0)
+        return sendRequest();
+    m_turn = std::make_unique<WriteTurn>(
+        writeConnections(),
+        WriteTurn::Callbacks{
+            .confirm = [this](const auto &connection) { return confirm(connection); },
+            .ready = [this](const auto &error) { error ? attemptFinished(error) : sendRequest(); },
+            .keys = [this] { return writtenKeys(m_method, m_requestBytes); }});
+    if (m_turn->isReady())
+        sendRequest();
+}
+
+Call<void> ClusterStream::confirm(const std::shared_ptr<PinnedConnection> &connection)
+{
+    if (!m_channel)
+        return answered<void>(channelClosed());
+    m_token = m_channel->authenticator().credentials().token();
+    CallOptions options;
+    if (m_options.deadline > 0)
+        options.deadline = std::max(1, m_options.deadline - int(m_clock.elapsed()));
+    options.key = m_options.key;
+    options.isAutomatic = true;
+    options.pinned = connection;
+    return askClusterId(m_channel->channelTo(m_endpoint), options)
+        .transform([this](const Result<quint64> &id) -> Result<void> {
+            if (!id)
+                return id.error();
+            if (!identity() || !identity()->verify(m_endpoint, *id))
+                return ClusterIdentity::mismatch(RequestFate::NotSent);
+            return {};
+        });
+}
+
+void ClusterStream::sendRequest()
+{
+    if (!m_channel)
+        return endLater(channelClosed());
     CallOptions options = m_options;
+    m_borrowed = mayBorrowConnection() ? writeConnections()->lend(&m_method == &methods::status) : nullptr;
+    if (m_turn || m_borrowed)
+        options.pinned = m_turn ? m_turn->connection() : m_borrowed;
     if (options.deadline > 0) {
         options.deadline -= int(m_clock.elapsed());
         if (options.deadline <= 0) {
@@ -134,7 +199,6 @@ void ClusterStream::attempt()
     }
     m_holdsFirst = &m_method == &methods::watch;
     m_first.clear();
-    m_endpoint = m_options.member.isEmpty() ? m_channel->endpoint() : m_options.member;
     m_token = m_channel->authenticator().credentials().token();
     const std::unique_ptr<google::protobuf::Message> again(m_original ? nullptr : m_emptyRequest->New());
     if (again)
@@ -154,6 +218,10 @@ void ClusterStream::attemptFinished(std::optional<Error> error)
 {
     if (m_refusal)
         error = std::exchange(m_refusal, std::nullopt);
+    const bool mustRepeat = m_turn && error && m_turn->mustRepeatAfter(*error);
+    if (m_turn && !(error && error->mayHaveHappened()))
+        m_turn->settle();
+    m_turn.reset();
     if (!error) {
         if (m_channel && m_options.member.isEmpty())
             m_channel->succeeded(m_endpoint);
@@ -161,11 +229,12 @@ void ClusterStream::attemptFinished(std::optional<Error> error)
         return;
     }
     const QPointer<ClusterStream> alive(this);
-    const bool again = m_channel && goesOn(*error);
+    const bool again = m_channel && (mustRepeat || goesOn(*error));
     if (!alive)
         return;
     if (again && m_channel) {
-        m_attempt.release()->deleteLater(); // it is the sender
+        if (m_attempt)
+            m_attempt.release()->deleteLater(); // it is the sender
         begin();
         return;
     }
@@ -202,13 +271,13 @@ bool ClusterStream::mayGoElsewhere(const Error &error)
         return false;
     if (error.fate == RequestFate::NotSent || error.isOfLearner())
         return true;
-    const bool isRead = !m_method.mutates || m_options.readOnly;
-    return isRead && !std::exchange(m_wentElsewhere, true);
+    return !isWrite() && !std::exchange(m_wentElsewhere, true);
 }
 
 /// Without having been sent.
 void ClusterStream::endLater(const Error &error)
 {
+    m_turn.reset();
     m_end = notSent(error);
     m_later.start(0);
 }
@@ -240,6 +309,7 @@ void ClusterStream::cancel()
 {
     m_later.stop();
     disconnect(m_waiting);
+    m_turn.reset();
     if (!m_attempt)
         return;
     m_attempt->disconnect(this);
@@ -269,6 +339,10 @@ std::optional<QString> ClusterStream::messageData(QByteArrayView bytes)
         m_refusal = ClusterIdentity::mismatch(RequestFate::MaybeSent);
         return m_refusal->detail;
     }
+    if (clusterId != 0 && m_turn)
+        m_turn->settle();
+    if (clusterId != 0 && m_borrowed && identity())
+        writeConnections()->add(std::exchange(m_borrowed, nullptr));
     if (!m_holdsFirst)
         return m_sink.messageData(bytes);
     m_first.append(bytes);

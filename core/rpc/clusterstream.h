@@ -16,6 +16,8 @@ namespace etcdscope {
 
 class ClusterChannel;
 class ClusterIdentity;
+class WriteConnections;
+class WriteTurn;
 
 /// One call of a ClusterChannel, made in one or more attempts, one after the other. May outlive the channel;
 /// then it starts no further attempt.
@@ -42,10 +44,15 @@ private:
     [[nodiscard]] std::optional<QString> passOnFirst(qint64 size);
 
     [[nodiscard]] ClusterIdentity *identity() const;
+    [[nodiscard]] std::shared_ptr<WriteConnections> writeConnections() const;
+    [[nodiscard]] bool isWrite() const;
+    [[nodiscard]] bool mayBorrowConnection() const;
     [[nodiscard]] bool awaitsVerifying() const;
     void begin();
     void awaitChoice();
     void attempt();
+    [[nodiscard]] Call<void> confirm(const std::shared_ptr<PinnedConnection> &connection);
+    void sendRequest();
     void attemptFinished(std::optional<Error> error);
     [[nodiscard]] bool goesOn(const Error &error);
     [[nodiscard]] bool mayGoElsewhere(const Error &error);
@@ -63,7 +70,9 @@ private:
     CallOptions m_options;
     QElapsedTimer m_clock;
     std::unique_ptr<ServerStream> m_attempt;
-    QMetaObject::Connection m_waiting; // until there is an endpoint or a token
+    std::unique_ptr<WriteTurn> m_turn;            // during an attempt to write
+    std::shared_ptr<PinnedConnection> m_borrowed; // see WriteConnections::lend()
+    QMetaObject::Connection m_waiting;            // until there is an endpoint or a token
     QTimer m_later;
     QUrl m_endpoint;
     QByteArray m_token;

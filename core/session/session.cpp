@@ -30,12 +30,19 @@ bool needsRemoteFilesAgain(const TlsSettings &tls, const std::optional<Error> &e
            error->tlsCause != TlsCause::KeyNeedsPassphrase && error->tlsCause != TlsCause::WrongPassphrase;
 }
 
+bool isInUse(const Session &session, const QUrl &endpoint)
+{
+    return std::ranges::any_of(session.links(),
+                               [&](const Link *link) { return link->endpoint() == endpoint; });
+}
+
 } // namespace
 
 Session::Session(SessionSettings settings, QObject *parent)
     : QObject(parent)
     , m_settings(std::move(settings))
-    , m_identity(std::make_unique<ClusterIdentity>())
+    , m_identity(std::make_unique<ClusterIdentity>(
+          [this](const QUrl &endpoint) { return m_jobs.isWriting() && isInUse(*this, endpoint); }))
     , m_network(m_policy)
     , m_v3(std::make_unique<V3Finder>(m_network.calls()))
 {
@@ -46,6 +53,18 @@ Session::Session(SessionSettings settings, QObject *parent)
         connect(m_tunnel.get(), &Tunnel::stateChanged, this, &Session::followTunnel);
         connect(m_tunnel.get(), &Tunnel::failureChanged, this, &Session::statusChanged);
     }
+    // Behind a proxy that chooses a server for each request, a good answer says nothing about the next one.
+    // So the user decides when writing goes on. The policy changes at once, and the rest when that is safe.
+    connect(m_identity.get(), &ClusterIdentity::writesInterrupted, this, [this] {
+        if (isReadOnly())
+            return;
+        m_policy.setReadOnly(true);
+        logState(LogCategory::Session, this, {"read-only, because another cluster has answered"});
+        QTimer::singleShot(0, this, [this] {
+            m_network.endWritingStreams(m_policy);
+            emit readOnlyChanged();
+        });
+    });
     connect(m_v3.get(), &V3Finder::found, this, &Session::v3Found);
     connect(m_v3.get(), &V3Finder::missed, this, &Session::v3Missed);
     m_retry.setSingleShot(true);

@@ -1,11 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/client.h"
 
+#include "core/base/chained.h"
 #include "core/net/networkaccess.h"
+#include "core/net/transporterror.h"
+#include "core/net/writeconnections.h"
 #include "core/v2/delivery.h"
 #include "core/v2/longpoll.h"
 
 namespace etcdscope::v2 {
+
+namespace {
+
+/// Answers with the cluster ID in the response to `read`, even if that is an error; 0 if it has none.
+Call<quint64> askClusterId(NetworkAccess &network, const Route &route, const Request &read, QObject *parent)
+{
+    const Promise<quint64> promise;
+    auto *const exchange = new Exchange(network, route, read.endpoint, read, read.deadline);
+    exchange->setParent(parent);
+    promise.onCancel([pointer = QPointer(exchange)] { delete pointer; });
+    QObject::connect(exchange, &Exchange::finished, exchange,
+                     [exchange, promise](const Result<Response> &response) {
+                         exchange->deleteLater();
+                         const int status = response ? response->status : response.error().httpStatus;
+                         if (response || (status >= 400 && status < 500 && !isOfProxyLogin(response.error())))
+                             promise.finish(exchange->headers().clusterId);
+                         else
+                             promise.finish(response.error());
+                     });
+    return promise.call();
+}
+
+} // namespace
 
 Client::Client(NetworkAccess &network, NetworkAccess &pollNetwork, EndpointSet endpoints, QObject *parent)
     : QObject(parent)
@@ -129,6 +155,62 @@ Call<bool> Client::isServing(const QUrl &endpoint)
                 return ClusterIdentity::mismatch(RequestFate::NotSent);
             return true;
         });
+}
+
+std::unique_ptr<WriteTurn> Client::takeTurn(const QUrl &endpoint, const Request &write,
+                                            std::function<void(const std::optional<Error> &)> ready)
+{
+    if (!m_identity || m_identity->id() == 0)
+        return nullptr;
+    const auto confirmOver = [this, endpoint, deadline = write.deadline](const auto &connection) {
+        return confirm({.path = "/members",
+                        .deadline = deadline,
+                        .wantAbsence = true,
+                        .endpoint = endpoint,
+                        .isAutomatic = true,
+                        .pinned = connection});
+    };
+    const auto keys = [key = write.key] { return key.isEmpty() ? QByteArrayList() : QByteArrayList{key}; };
+    return std::make_unique<WriteTurn>(
+        m_identity->writeConnections(endpoint, ClusterIdentity::Protocol::V2),
+        WriteTurn::Callbacks{.confirm = confirmOver, .ready = std::move(ready), .keys = keys});
+}
+
+std::shared_ptr<PinnedConnection> Client::borrowConnection(const QUrl &endpoint, const Request &read)
+{
+    const bool showsId = read.path.startsWith("/keys") || read.path.startsWith("/members");
+    if (!m_identity || !showsId || endpoint != m_route.endpoints.current())
+        return nullptr;
+    // The status poll names its endpoint. The user's reads do not, and should not wait for a new connection.
+    return m_identity->writeConnections(endpoint, ClusterIdentity::Protocol::V2)
+        ->lend(!read.endpoint.isEmpty());
+}
+
+void Client::returnConnection(const QUrl &endpoint, const std::shared_ptr<PinnedConnection> &connection)
+{
+    if (m_identity)
+        m_identity->writeConnections(endpoint, ClusterIdentity::Protocol::V2)->add(connection);
+}
+
+Call<void> Client::confirm(const Request &read)
+{
+    const auto judge = [this, read](const Result<quint64> &id) -> Call<void> {
+        if (!id && !id.error().isRedirect())
+            return answered<void>(id.error());
+        if ((!id || *id == 0) && !read.path.startsWith("/keys")) { // a proxy may pass on only the keys
+            Request ofKey = read;
+            ofKey.path = "/keys/_";
+            return confirm(ofKey);
+        }
+        // A server that redirects will not apply the write. Its target gets a confirmation of its own.
+        if (!id)
+            return answered<void>(Result<void>());
+        // An ID is required unless this API has never shown one, as behind a proxy that removes the header.
+        if (*id == 0 ? m_indexedCluster != 0 : !verify(read.endpoint, *id))
+            return answered<void>(ClusterIdentity::mismatch(RequestFate::NotSent));
+        return answered<void>(Result<void>());
+    };
+    return chained<void>(askClusterId(m_calls, m_route, read, this), this, judge);
 }
 
 } // namespace etcdscope::v2

@@ -21,6 +21,8 @@ namespace etcdscope {
 
 class CallPermit;
 class NetworkAccess;
+class PinnedConnection;
+class WriteTurn;
 
 namespace v2 {
 
@@ -57,6 +59,7 @@ struct Request
     std::shared_ptr<const CallPermit> permit = {}; ///< as CallInfo::permit
     CallOrigin origin = CallOrigin::Unrequested;   ///< only for reads: a store writes only for the user
     bool isMonotonic = false;                      ///< see Consistency::Monotonic
+    std::shared_ptr<PinnedConnection> pinned = {}; ///< as CallInfo::pinned; then no redirect is followed
 
     [[nodiscard]] bool isQuorumRead() const { return query.contains("quorum=true"); }
 };
@@ -169,6 +172,7 @@ signals:
 
 private:
     friend class Delivery;
+    friend class Exchange;
     friend class LongPoll;
 
     /// Notes that `endpoint` works.
@@ -182,6 +186,18 @@ private:
     /// Looks for an endpoint that answers, see askInTurn().
     void choose();
     [[nodiscard]] Call<bool> isServing(const QUrl &endpoint);
+    /// Asks for a connection for a write to `endpoint`; for `ready`, see WriteTurn::Callbacks. Returns null
+    /// if no cluster ID is known, so that any connection will do.
+    [[nodiscard]] std::unique_ptr<WriteTurn>
+    takeTurn(const QUrl &endpoint, const Request &write,
+             std::function<void(const std::optional<Error> &)> ready);
+    /// See WriteConnections::lend(). Null unless the answer to `read` will show the ID of the cluster in use.
+    [[nodiscard]] std::shared_ptr<PinnedConnection> borrowConnection(const QUrl &endpoint,
+                                                                     const Request &read);
+    /// For a borrowed connection whose answer has shown the cluster's ID.
+    void returnConnection(const QUrl &endpoint, const std::shared_ptr<PinnedConnection> &connection);
+    /// Sends `read`, and fails unless the answer is from the session's cluster.
+    [[nodiscard]] Call<void> confirm(const Request &read);
 
     NetworkAccess &m_calls;
     NetworkAccess &m_polls;

@@ -98,9 +98,9 @@ void Delivery::attempt()
     m_endpoint = isPinned ? m_request.endpoint : endpoints.current();
     const bool hasOthers = !isPinned && m_attempts < endpoints.size();
     const int left = m_deadline.isForever() ? 0 : int(qMax(qint64(1), m_deadline.remainingTime()));
-    m_exchange =
-        std::make_unique<Exchange>(m_client.m_calls, m_client.m_route, m_endpoint, m_request, left,
-                                   m_request.verb == Request::Verb::Get && hasOthers ? connectTime : 0);
+    m_exchange = std::make_unique<Exchange>(
+        m_client.m_calls, m_client.m_route, m_endpoint, m_request, left,
+        m_request.verb == Request::Verb::Get && hasOthers ? connectTime : 0, &m_client);
     connect(m_exchange.get(), &Exchange::finished, this, &Delivery::attemptFinished);
 }
 

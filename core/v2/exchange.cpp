@@ -4,6 +4,7 @@
 #include "core/net/callpolicy.h"
 #include "core/net/networkaccess.h"
 #include "core/net/transporterror.h"
+#include "core/net/writeconnections.h"
 #include "core/v2/errors.h"
 
 #include <QDeadlineTimer>
@@ -96,11 +97,19 @@ QUrl endpointOf(const EndpointSet &endpoints, const QUrl &url)
     return {};
 }
 
+/// The member of `endpoints` that `url` leads to, or else its scheme, host and port.
+QUrl serverOf(const EndpointSet &endpoints, const QUrl &url)
+{
+    const QUrl endpoint = endpointOf(endpoints, url);
+    return endpoint.isEmpty() ? url.adjusted(QUrl::RemovePath | QUrl::RemoveQuery) : endpoint;
+}
+
 } // namespace
 
 Exchange::Exchange(NetworkAccess &network, const Route &route, const QUrl &endpoint, const Request &request,
-                   int deadline, int connectTime)
+                   int deadline, int connectTime, Client *client)
     : m_network(network)
+    , m_client(client)
     , m_route(route)
     , m_request(request)
     , m_connectTime(connectTime)
@@ -118,8 +127,35 @@ Exchange::~Exchange()
 void Exchange::send(const QUrl &url)
 {
     m_url = url;
-    const bool isKnown = !endpointOf(m_route.endpoints, url).isEmpty();
-    QNetworkRequest request(url);
+    if (m_turn) // the request was withheld or redirected
+        m_turn->settle();
+    m_turn.reset();
+    if (!m_client)
+        return sendNow();
+    const QUrl server = serverOf(m_route.endpoints, url);
+    if (m_request.verb == Request::Verb::Get)
+        m_borrowed = m_client->borrowConnection(server, m_request);
+    else
+        m_turn = m_client->takeTurn(server, m_request, [this](const auto &error) { onTurnReady(error); });
+    if (!m_turn || m_turn->isReady())
+        sendNow();
+}
+
+void Exchange::onTurnReady(const std::optional<Error> &error)
+{
+    if (!error && (m_deadline == 0 || now() < m_deadline))
+        return sendNow();
+    m_turn.reset();
+    emit finished(error.value_or(Error{
+                      .kind = ErrorKind::Timeout,
+                      .detail = QStringLiteral("the time given was over before the call could be sent")}),
+                  false);
+}
+
+void Exchange::sendNow()
+{
+    const bool isKnown = !endpointOf(m_route.endpoints, m_url).isEmpty();
+    QNetworkRequest request(m_url);
     // What is counted against Content-Length must be what was sent.
     request.setRawHeader("Accept-Encoding", "identity");
     // Qt is neither to remember nor to ask for credentials of its own.
@@ -141,6 +177,9 @@ void Exchange::send(const QUrl &url)
              .deadline = left,
              .isAutomatic = m_request.isAutomatic,
              .permit = m_request.permit,
+             .pinned = m_turn       ? m_turn->connection()
+                       : m_borrowed ? m_borrowed
+                                    : m_request.pinned,
              .origin = !mutates    ? m_request.origin
                        : isRenewal ? CallOrigin::FollowUp
                                    : CallOrigin::User,
@@ -210,6 +249,11 @@ void Exchange::replyFinished()
     const int status = statusOf(*m_reply);
     m_headers = headersOf(*m_reply);
     if (const auto error = transportOutcome(*m_reply)) {
+        if (m_turn && m_turn->mustRepeatAfter(*error)) {
+            NetworkAccess::annotate(m_reply, 0, error);
+            dropReply();
+            return send(m_url);
+        }
         end(*error, isSuccess(status));
         return;
     }
@@ -265,7 +309,7 @@ std::optional<Error> Exchange::follow(int status, const QByteArray &location)
     if (location.isEmpty() || !target.isValid() || !isWeb)
         return refused(QStringLiteral("which is no address"));
     const bool isKnown = !endpointOf(m_route.endpoints, target).isEmpty();
-    if (m_route.redirects == Redirects::Refuse)
+    if (m_route.redirects == Redirects::Refuse || m_request.pinned)
         return refused(QStringLiteral("and redirects are not followed"));
     if (m_route.redirects == Redirects::SameEndpoints && !isKnown)
         return refused(QStringLiteral("which is not one of the endpoints"));
@@ -280,8 +324,24 @@ std::optional<Error> Exchange::follow(int status, const QByteArray &location)
     return std::nullopt;
 }
 
+void Exchange::releaseConnection(const Result<Response> &result)
+{
+    const QUrl server = serverOf(m_route.endpoints, m_url);
+    const bool isForeign = !m_client->verify(server, m_headers.clusterId);
+    const bool isOwn = !isForeign && m_headers.clusterId != 0;
+    if (m_borrowed && isOwn)
+        m_client->returnConnection(server, m_borrowed);
+    const bool wasRefused = !result && !result.error().mayHaveHappened();
+    if (m_turn && (isOwn || wasRefused || (result && !isForeign)))
+        m_turn->settle();
+    m_borrowed.reset();
+    m_turn.reset();
+}
+
 void Exchange::end(const Result<Response> &result, bool wasCut)
 {
+    if (m_turn || m_borrowed)
+        releaseConnection(result);
     if (result) {
         NetworkAccess::annotate(m_reply, m_headers.etcdIndex, std::nullopt);
         dropReply();

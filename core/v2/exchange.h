@@ -22,9 +22,9 @@ public:
 
     /// `deadline` is in milliseconds, 0 = none. `connectTime` is how many milliseconds the connection may
     /// take, 0 = unlimited. Use `connectTime` only for reads: when it runs out, nobody knows whether the
-    /// request was sent.
+    /// request was sent. A write with a `client` goes only over connections that the client has confirmed.
     Exchange(NetworkAccess &network, const Route &route, const QUrl &endpoint, const Request &request,
-             int deadline, int connectTime = 0);
+             int deadline, int connectTime = 0, Client *client = nullptr);
     ~Exchange() override;
 
     /// The headers of the last answer, even if that was an error.
@@ -39,8 +39,11 @@ signals:
     void finished(const etcdscope::Result<etcdscope::v2::Response> &response, bool wasCut);
 
 private:
-    /// Sends credentials only if `url` belongs to one of the endpoints.
     void send(const QUrl &url);
+    void onTurnReady(const std::optional<Error> &error);
+    /// Sends credentials only if the URL belongs to one of the endpoints.
+    void sendNow();
+    void releaseConnection(const Result<Response> &result);
     void headCame();
     void read();
     void replyFinished();
@@ -51,11 +54,14 @@ private:
     void dropReply();
 
     NetworkAccess &m_network;
+    Client *m_client;
     Route m_route;
     Request m_request;
     int m_connectTime;
     qint64 m_deadline; ///< milliseconds of the steady clock; 0 = none
     QPointer<QNetworkReply> m_reply;
+    std::unique_ptr<WriteTurn> m_turn;            ///< while a write waits for its connection or its answer
+    std::shared_ptr<PinnedConnection> m_borrowed; ///< see WriteConnections::lend()
     QByteArray m_body;
     Headers m_headers;
     QUrl m_url;

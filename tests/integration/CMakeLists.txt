@@ -4,6 +4,7 @@ etcdscope_tests(
   SOURCES
   bulkfixture.h
   bulkjob.h
+  clustercontents.h
   tst_bulkfaults.cpp
   faultfixture.h
   faultwriter.cpp
@@ -86,11 +87,11 @@ etcdscope_test_classes(
   integration)
 etcdscope_test_classes(integration CLASSES liveapps v2writing watchrecord LABELS integration)
 etcdscope_test_classes(integration CLASSES exactusage killedwrites snapshotfile LABELS integration)
-etcdscope_test_classes(integration CLASSES olderservers LABELS integration)
+etcdscope_test_classes(integration CLASSES olderservers writeconnections LABELS integration)
 add_test(NAME bulk_faults COMMAND test_integration tst_bulkfaults everyJobWithEveryFault)
 add_test(NAME one_bulk_fault COMMAND test_integration tst_bulkfaults oneCaseOfEachFault aRangeDeleteSparesOlderKeysThatCameBack
                                      aResumedCopyLeavesLaterChangesAlone)
-set_tests_properties(bulk_faults one_bulk_fault PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 1200 ENVIRONMENT
-                                                           QTEST_FUNCTION_TIMEOUT=1200000)
+set_tests_properties(bulk_faults one_bulk_fault PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 1800 ENVIRONMENT
+                                                           QTEST_FUNCTION_TIMEOUT=1800000)
 # The campaigns of seeded faults. tst_faultscluster stays as their short case.
 etcdscope_long_tests(bulk_faults tst_faultsload tst_faultswatch tst_hostileserver tst_killedwrites)

@@ -21,10 +21,10 @@ public:
 
     /// `kind` is delete, rename, replace, import, copy, apply or undo. An import reads keys.jsonl in
     /// `folder`, and the work file lies there too.
-    BulkJob(QString kind, const QUrl &url, QString folder)
+    BulkJob(QString kind, const SessionSettings &settings, QString folder)
         : m_kind(std::move(kind))
         , m_folder(std::move(folder))
-        , m_session(onlyV3(url))
+        , m_session(settings)
     {
     }
 
@@ -50,6 +50,7 @@ public:
         return result;
     }
 
+    [[nodiscard]] Session &session() { return m_session; }
     [[nodiscard]] KeySpace &keys() { return m_session.firstLink()->keys(); }
     [[nodiscard]] bool isCopy() const { return m_kind == u"copy" || m_kind == u"import"; }
 
@@ -184,13 +185,6 @@ public:
     }
 
 private:
-    static SessionSettings onlyV3(const QUrl &url)
-    {
-        SessionSettings settings = settingsFor({url});
-        settings.api = Profile::ApiChoice::V3;
-        return settings;
-    }
-
     bool previewCopy()
     {
         KeySpace *const from = m_kind == u"copy" ? &keys() : nullptr;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/integration/bulkjob.h"
+#include "tests/integration/clustercontents.h"
 #include "tests/integration/storefixture.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/seeds.h"
+#include "tests/support/tcprelay.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -23,13 +25,17 @@ class TestBulkFaults : public QObject
 
     using Contents = BulkJob::Contents;
     static constexpr int keyCount = 2'500; // several parts of a copy, and more batches than are in flight
+    static constexpr int v2KeyCount = 150; // each is a request of its own
 
 private slots:
     void cleanup()
     {
         m_job.reset();
         QThreadPool::globalInstance()->waitForDone();
+        m_balancer.reset();
         m_server.reset();
+        m_otherCluster.reset();
+        m_transport = u"gRPC"_s;
     }
 
     void oneCaseOfEachFault_data()
@@ -40,6 +46,7 @@ private slots:
         addCase("copy", "kill and restore", 1'200, "resume");
         addCase("rename", "restart", 700, "resume");
         addCase("apply", "compact", 300, "undo");
+        addCase("import", "switch and drop", 100, "resume", availableTransports().last());
     }
     void oneCaseOfEachFault() { playCase(); }
 
@@ -56,6 +63,17 @@ private slots:
             }
         }
         addCase("import", "kill and restore", 1 + random.bounded(keyCount), "resume");
+        for (const char *transport : availableTransports()) {
+            const bool overV2 = QLatin1String(transport) == "v2"_L1;
+            const int keys = overV2 ? v2KeyCount : keyCount;
+            for (const char *kind : {"delete", "rename", "replace", "import", "copy", "apply", "undo"}) {
+                const int point = random.bounded(5) == 0 ? 0 : 1 + random.bounded(keys);
+                // gRPC stays on its one connection until that is dropped.
+                const bool drops = QLatin1String(transport) == "gRPC"_L1 || random.bounded(2) == 0;
+                if (!overV2 || QLatin1String(kind) != "rename"_L1) // this rename needs transactions
+                    addCase(kind, drops ? "switch and drop" : "switch", point, "resume", transport);
+            }
+        }
     }
     void everyJobWithEveryFault() { playCase(); }
 
@@ -97,7 +115,7 @@ private slots:
         const QStringList task = qEnvironmentVariable("ETCDSCOPE_TEST_KILL").split(u'\n');
         if (task.size() != 4)
             QSKIP("only the other functions call this");
-        m_job.emplace(task[0], QUrl(task[1]), task[2]);
+        m_job.emplace(task[0], settingsOver(m_transport, QUrl(task[1])), task[2]);
         QVERIFY(m_job->open() && m_job->preview() && awaited(m_job->keys().workKeeper()->save()));
         startUntil(task[3].toInt(), [] { (void)std::raise(SIGKILL); });
     }
@@ -109,22 +127,18 @@ private:
         QTest::addColumn<QString>("fault");
         QTest::addColumn<int>("point");
         QTest::addColumn<QString>("sequel");
+        QTest::addColumn<QString>("transport");
     }
-    static void addCase(const char *kind, const char *fault, int point, const char *sequel)
+    static void addCase(const char *kind, const char *fault, int point, const char *sequel,
+                        const char *transport = "gRPC")
     {
-        QTest::addRow("%s, %s at %d, %s", kind, fault, point, sequel)
-            << QString::fromLatin1(kind) << QString::fromLatin1(fault) << point
-            << QString::fromLatin1(sequel);
+        QTest::addRow("%s over %s, %s at %d, %s", kind, transport, fault, point, sequel)
+            << QString::fromLatin1(kind) << QString::fromLatin1(fault) << point << QString::fromLatin1(sequel)
+            << QString::fromLatin1(transport);
     }
 
-    [[nodiscard]] Contents contents() const
-    {
-        const QByteArrayList lines = m_server->etcdctl({"get", "--prefix", "/"}).split('\n');
-        Contents keys;
-        for (qsizetype i = 0; i + 1 < lines.size(); i += 2)
-            keys[lines[i]] = lines[i + 1];
-        return keys;
-    }
+    [[nodiscard]] bool isV2() const { return m_transport == u"v2"; }
+    [[nodiscard]] Contents contents() const { return clusterContents(*m_server, isV2()); }
 
     static std::optional<QByteArray> valueIn(const Contents &keys, const QByteArray &key)
     {
@@ -147,18 +161,35 @@ private:
         return differences(now, wanted, wanted);
     }
 
-    /// The backup has 200 more keys among those of the job, which are deleted before the preview.
-    void prepare(const QString &kind)
+    void startWith(std::optional<EtcdServer> &server,
+                   const std::vector<std::pair<QByteArray, QByteArray>> &keys) const
+    {
+        server.emplace(isV2() ? v2Options() : EtcdOptions());
+        QVERIFY(server->start());
+        if (isV2()) {
+            V2Fixture writer;
+            writer.open({server->url()});
+            for (const auto &[key, value] : keys)
+                writer.put(key, value);
+            return;
+        }
+        StoreFixture writer;
+        QVERIFY(writer.open(server->url()) && writer.put(keys) && server->saveBackup());
+        server->etcdctl({"del", "--prefix", "/k/10500/"});
+    }
+
+    /// The backup has 200 more keys among those of the job, which are deleted before the preview. The other
+    /// cluster gets the same writes, so that the comparisons of the job would hold there.
+    void prepare(const QString &kind, bool hasOtherCluster = false)
     {
         m_folder.emplace();
-        m_server.emplace();
-        QVERIFY(m_server->start());
-        std::vector<std::pair<QByteArray, QByteArray>> keys{{"/k", "beside"}, {"/k0", "beside"}};
+        std::vector<std::pair<QByteArray, QByteArray>> keys{{isV2() ? "/j" : "/k", "beside"},
+                                                            {"/k0", "beside"}};
         QFile file(m_folder->filePath(u"keys.jsonl"_s));
         QVERIFY(file.open(QIODevice::WriteOnly));
-        for (int i = 0; i < 200; ++i)
+        for (int i = 0; i < 200 && !isV2(); ++i)
             keys.emplace_back("/k/10500/" + QByteArray::number(i), "deleted earlier");
-        for (int i = 10'000; i < 10'000 + keyCount; ++i) {
+        for (int i = 10'000; i < 10'000 + (isV2() ? v2KeyCount : keyCount); ++i) {
             const QByteArray name = QByteArray::number(i);
             const QByteArray value = "old" + name + QByteArray(1'000, 'x');
             keys.emplace_back("/k/" + name, value);
@@ -168,15 +199,18 @@ private:
             if (i % 10 == 0)
                 keys.emplace_back("/l/" + name, "to be overwritten");
         }
-        StoreFixture writer;
-        QVERIFY(writer.open(m_server->url()) && writer.put(keys) && m_server->saveBackup());
-        m_server->etcdctl({"del", "--prefix", "/k/10500/"});
+        startWith(m_server, keys);
+        QUrl address = m_server->url();
+        if (hasOtherCluster) {
+            startWith(m_otherCluster, keys);
+            address.setPort(m_balancer.emplace(m_server->port()).port());
+        }
         m_before = contents();
         m_after = BulkJob::resultOf(kind, m_before);
         if (kind == u"undo")
             m_before = BulkJob::resultOf(u"delete"_s, m_before);
         m_backup = Contents(keys.begin(), keys.end());
-        m_job.emplace(kind, m_server->url(), m_folder->path());
+        m_job.emplace(kind, settingsOver(m_transport, address), m_folder->path());
     }
 
     /// Another client then writes, so that the cluster is past the revision of the preview.
@@ -226,6 +260,26 @@ private:
         QVERIFY(m_server->etcdctl({"compact", QByteArray::number(revision)}).contains("compacted"));
     }
 
+    /// Points the balancer at the other cluster, and back when the job has noticed that or has ended.
+    void switchCluster(int point, bool dropsConnections)
+    {
+        const Contents theirs = clusterContents(*m_otherCluster, isV2());
+        startUntil(point, [this, dropsConnections] {
+            m_balancer->setTargets({m_otherCluster->port()});
+            if (dropsConnections)
+                m_balancer->dropConnections();
+        });
+        Session &session = m_job->session();
+        QVERIFY(BulkJob::waitFor([&] { return !m_job->job()->isActive() || session.isReadOnly(); }));
+        if (point % 2 == 1) // the other cluster stays until the job has given up
+            QVERIFY(BulkJob::waitFor([this] { return !m_job->job()->isActive(); }));
+        QCOMPARE(differences(clusterContents(*m_otherCluster, isV2()), theirs), 0);
+        m_balancer->setTargets({m_server->port()});
+        m_balancer->dropConnections();
+        QVERIFY(m_job->comesToRest());
+        session.setReadOnly(false);
+    }
+
     void causeFault(const QString &kind, const QString &fault, int point)
     {
         if (fault.startsWith(u"kill")) {
@@ -236,6 +290,8 @@ private:
             return m_job->findLeftOver();
         }
         QVERIFY(m_job->open() && m_job->preview());
+        if (fault.startsWith(u"switch"))
+            return switchCluster(point, fault.endsWith(u"drop"));
         if (fault == u"compact")
             return startUntil(point, [this] { compact(); });
         startUntil(point, [this] { m_server->kill(); });
@@ -250,8 +306,10 @@ private:
     {
         const Contents now = contents();
         QCOMPARE(differences(now, m_before, m_after), 0);
-        if (const std::optional<qint64> reported = m_job->reportedCount())
-            QCOMPARE(*reported, differences(now, from) / (kind == u"rename" ? 2 : 1));
+        const qint64 written = differences(now, from) / (kind == u"rename" ? 2 : 1);
+        const qint64 reported = m_job->reportedCount().value_or(written);
+        if (!isV2() || reported != written + 1) // v2 counts the job's directory too
+            QCOMPARE(reported, written);
     }
 
     /// A job that had ended before the fault has reported the truth of its time.
@@ -272,7 +330,9 @@ private:
         QFETCH(const QString, fault);
         QFETCH(const int, point);
         QFETCH(const QString, sequel);
-        prepare(kind);
+        QFETCH(const QString, transport);
+        m_transport = transport;
+        prepare(kind, fault.startsWith(u"switch"));
         causeFault(kind, fault, point);
         QVERIFY(!QTest::currentTestFailed() && m_job->comesToRest());
         if (fault.endsWith(u"restore"))
@@ -300,7 +360,10 @@ private:
     }
 
     std::optional<QTemporaryDir> m_folder;
+    QString m_transport = u"gRPC"_s;
     std::optional<EtcdServer> m_server;
+    std::optional<EtcdServer> m_otherCluster;
+    std::optional<TcpRelay> m_balancer;
     std::optional<BulkJob> m_job;
     Contents m_backup;
     Contents m_before;

@@ -22,6 +22,8 @@ etcdscope_room(
   processsignals.cpp
   processsignals.h
   samplecredentials.h
+  requestbalancer.cpp
+  requestbalancer.h
   scriptedhttp2server.cpp
   scriptedhttp2server.h
   scriptedhttpserver.cpp
