@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/sessionmessages.h"
 
+#include "core/base/printable.h"
 #include "core/net/clusteridentity.h"
 #include "core/net/unixendpoint.h"
 #include "core/session/session.h"
@@ -11,11 +12,14 @@
 #include "ui/text/connections/tunneltext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/window/connectingpage.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
 
+#include <QClipboard>
 #include <QDir>
+#include <QGuiApplication>
 
 #include <utility>
 
@@ -29,6 +33,7 @@ constexpr char member[] = "member";
 constexpr char history[] = "history";
 constexpr char size[] = "size";
 constexpr char identity[] = "identity";
+constexpr char strayWrites[] = "stray writes";
 } // namespace topic
 
 SessionMessages::SessionMessages(SessionView &view)
@@ -39,6 +44,13 @@ SessionMessages::SessionMessages(SessionView &view)
     connect(&m_session, &Session::refreshed, this, [this] { m_foreignEndpoint.clear(); }); // asks again
     connect(&m_session, &Session::loginRefused, this, &SessionMessages::showRefusedLogin);
     connect(&m_session, &Session::refusingEndpointLeft, this, &SessionMessages::showRefusingMember);
+    connect(&m_session.identity(), &ClusterIdentity::writesInterrupted, this,
+            &SessionMessages::showInterruptedWrites, Qt::QueuedConnection);
+    connect(&m_session, &Session::readOnlyChanged, this, [this] {
+        // A list of keys stays until the user closes it, because it is the only one.
+        if (!m_session.isReadOnly() && std::exchange(m_strayKeys, std::nullopt) == std::set<QByteArray>())
+            m_messages.dismiss(topic::strayWrites);
+    });
 }
 
 void SessionMessages::addKeySpace(KeySpace &space)
@@ -133,6 +145,41 @@ void SessionMessages::updateOtherClusterMessage()
          .buttons = {{.text = tr("Switch as Read-Only"),
                       .objectName = QStringLiteral("session.switchCluster"),
                       .clicked = [this, other] { m_session.switchToCluster(other); }}}});
+}
+
+void SessionMessages::showInterruptedWrites(const QUrl &endpoint, const QByteArrayList &strayKeys)
+{
+    if (m_strayKeys && strayKeys.isEmpty())
+        return;
+    if (!m_strayKeys)
+        m_strayKeys.emplace();
+    m_strayKeys->insert(strayKeys.begin(), strayKeys.end());
+    MessageStack::Message message{
+        .severity = Severity::Critical,
+        .text =
+            tr("A different cluster answered at %1 during a write, so this tab became read-only. Check the "
+               "load balancer or proxy before you allow writing again.")
+                .arg(endpointText(endpoint))};
+    if (!m_strayKeys->empty()) {
+        constexpr qsizetype maxNames = 5;
+        QStringList shown;
+        for (auto key = m_strayKeys->begin(); key != m_strayKeys->end() && shown.size() < maxNames; ++key)
+            shown += shortName(*key);
+        if (m_strayKeys->size() > maxNames)
+            shown += QStringLiteral("…");
+        message.text = tr("%1 %n key(s) may have been changed in that cluster: %2", "message, count, names",
+                          int(m_strayKeys->size()))
+                           .arg(message.text, shown.join(QLatin1String(", ")));
+        message.buttons = {{.text = tr("Copy Names"),
+                            .objectName = QStringLiteral("session.copyStrayKeys"),
+                            .clicked = [keys = *m_strayKeys] {
+                                QString lines;
+                                for (const QByteArray &key : keys)
+                                    lines += printable(key) + u'\n';
+                                QGuiApplication::clipboard()->setText(lines);
+                            }}};
+    }
+    m_messages.show(topic::strayWrites, message);
 }
 
 /// Before the session is open, the connecting page tells of the tunnel.

@@ -4,10 +4,12 @@
 #include "core/store/api.h"
 #include "core/store/entry.h"
 
+#include <QByteArrayList>
 #include <QObject>
 #include <QUrl>
 
 #include <optional>
+#include <set>
 
 namespace etcdscope {
 
@@ -41,6 +43,7 @@ private:
     void showRefusingMember(const QUrl &endpoint, const Error &error);
     void updateTlsMessage();
     void updateOtherClusterMessage();
+    void showInterruptedWrites(const QUrl &endpoint, const QByteArrayList &strayKeys);
     void updateTunnelMessage();
     void showMissedChanges(Api api, Position from, Position to);
     void showReplacedHistory();
@@ -52,6 +55,8 @@ private:
     QUrl m_foreignEndpoint; // the endpoint of another cluster that the user was last asked about
     QString m_tlsTrouble;   // technical text of the last TLS problem
     std::optional<QString> m_tunnelTrouble; // the last tunnel error shown; "" = the tunnel works
+    /// The keys that may have been written to another cluster; unset until writes are interrupted.
+    std::optional<std::set<QByteArray>> m_strayKeys;
     bool m_proposesOnDemand = false;
 };
 

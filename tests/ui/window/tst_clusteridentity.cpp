@@ -2,11 +2,13 @@
 #include "core/cluster/health.h"
 #include "core/net/clusteridentity.h"
 #include "tests/support/otherclient.h"
+#include "tests/support/requestbalancer.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"
 
 #include <QApplication>
+#include <QClipboard>
 #include <QTest>
 
 using namespace etcdscope;
@@ -46,9 +48,7 @@ private slots:
 
         wire.setTargets({other.port()});
         wire.dropConnections();
-        if (transport ==
-            Transport::Grpc) // HTTP/1 opens new connections unnoticed, until the watch has failed
-            QVERIFY(!put("/lost"));
+        QVERIFY(!put("/lost"));
         ETCDSCOPE_SOON(w->says("session.messages", "A different cluster answers"));
         const Result<TransactionResult> refused = put("/lost");
         QVERIFY(!refused && ClusterIdentity::isMismatch(refused.error()) &&
@@ -63,6 +63,27 @@ private slots:
         QVERIFY(!link().keys().index().find("/lost") && w->trigger("view.cluster"));
         ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy") && w->says("clusterRecent", "cluster ID change"));
         QVERIFY(!w->says("clusterRecent", "restore"));
+        w.reset();
+    }
+
+    void aWriteThatReachedAnotherClusterIsNamed()
+    {
+        EtcdServer own;
+        EtcdServer other;
+        QVERIFY(own.start() && other.start());
+        RequestBalancer balancer(own.port());
+        balancer.setRouter([&](const RequestBalancer::Request &request) {
+            return RequestBalancer::Route{.port = request.isWrite() ? other.port() : own.port()};
+        });
+        w = std::make_unique<DrivenWindow>(std::vector{keysWorkspace()},
+                                           settingsAt(balancer.port(), Transport::Gateway));
+        QVERIFY(!put("/stray") && w->view->session().isReadOnly());
+        QVERIFY(!put("/next"));
+        QCOMPARE(other.etcdctl({"get", "--prefix", "/"}), "/stray\n1\n");
+        ETCDSCOPE_SOON(w->says("session.messages", "this tab became read-only") &&
+                       w->says("session.messages", "may have been changed in that cluster: /stray"));
+        QVERIFY(w->click("session.copyStrayKeys"));
+        QCOMPARE(QGuiApplication::clipboard()->text(), u"/stray\n"_s);
         w.reset();
     }
 
