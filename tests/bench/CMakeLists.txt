@@ -88,6 +88,9 @@ etcdscope_bench(
   etcdscope_session
   etcdscope_testsupport)
 
+# Takes an endpoint and a transport, without options.
+etcdscope_bench(bench_writes Qt6::Network etcdscope_session etcdscope_transfer)
+
 # Workspaces on a session.
 etcdscope_bench(bench_coordination Qt6::Network Qt6::Widgets etcdscope_ui_leases etcdscope_ui_locks)
 etcdscope_bench(bench_cluster Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_timeline etcdscope_ui_cluster
