@@ -70,8 +70,8 @@ public:
     [[nodiscard]] bool add(std::span<const Write> group);
 
 private:
-    const int m_mostSteps;
-    const qint64 m_mostBytes;
+    int m_mostSteps;
+    qint64 m_mostBytes;
     int m_steps = 0;
     qint64 m_bytes = 0;
 };

@@ -57,7 +57,7 @@ struct StepReading : std::enable_shared_from_this<StepReading>
     {
         const bool isDenied = error.kind == ErrorKind::PermissionDenied;
         if (count > 1 && (isDenied || error.kind == ErrorKind::TooLarge))
-            batch = count / 2;
+            batch = std::min(count / 2, size_t(store.features().transactionLimit));
         else if (isDenied && denied == DeniedKeys::LeftOut)
             ++done;
         else

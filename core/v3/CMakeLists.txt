@@ -9,6 +9,8 @@ etcdscope_room(
   membercall.h
   olderservers.cpp
   olderservers.h
+  operationlimit.cpp
+  operationlimit.h
   rangestream.cpp
   rangestream.h
   v3access.cpp

@@ -34,6 +34,7 @@ void markUnknownLeases(const std::vector<Step> &steps, std::vector<StepResult> &
 V3KeyStore::V3KeyStore(std::shared_ptr<Channel> channel, QObject *parent)
     : KeyStore(parent)
     , m_channel(std::move(channel))
+    , m_operationLimit(std::bind_front(&V3KeyStore::send, this))
 {
 }
 
@@ -44,6 +45,7 @@ StoreFeatures V3KeyStore::features() const
     return {.rangeConditions = m_oldestVersion.isNull() || m_oldestVersion >= QVersionNumber(3, 3),
             .leasesWithoutValues = m_leasesWithoutValues.value_or(false),
             .streams = m_streams.value_or(false) && m_channel->isIncremental(),
+            .transactionLimit = m_operationLimit.value(),
             .watchesMayBeHeldBack = !m_channel->isIncremental()};
 }
 
@@ -109,12 +111,12 @@ Call<TransactionResult> V3KeyStore::commit(const Transaction &transaction)
 {
     const QVersionNumber minimum = v3::minimumVersion(transaction);
     if (m_oldestVersion >= minimum)
-        return send(transaction);
+        return m_operationLimit.commit(transaction);
     if (!m_oldestVersion.isNull())
-        return v3::commitOnOlderServer(transaction, m_oldestVersion, std::bind_front(&V3KeyStore::send, this),
-                                       this);
+        return v3::commitOnOlderServer(transaction, m_oldestVersion,
+                                       std::bind_front(&OperationLimit::commit, &m_operationLimit), this);
     if (!m_isVersionHidden)
-        return send(transaction);
+        return m_operationLimit.commit(transaction);
     return chained<TransactionResult>(v3::probeVersion(*m_channel), this,
                                       [this, transaction](const Result<QVersionNumber> &version) {
                                           if (!version)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/store/keystore.h"
+#include "core/v3/operationlimit.h"
 
 #include <QVersionNumber>
 
@@ -41,6 +42,7 @@ private:
     [[nodiscard]] Call<TransactionResult> send(const Transaction &transaction);
 
     std::shared_ptr<Channel> m_channel;
+    OperationLimit m_operationLimit;
     QVersionNumber m_oldestVersion; // null = none is known
     bool m_isVersionHidden = false;
     bool m_takesProgress = true;

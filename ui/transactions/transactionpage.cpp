@@ -240,7 +240,7 @@ void TransactionPage::replaceText(const QString &text)
 
 void TransactionPage::follow()
 {
-    const TxnWords words(m_keys.apply().check().limits(), m_keys.preferences().rules());
+    const TxnWords words(m_keys.store().features(), m_keys.preferences().rules());
     QString problem;
     const Transaction transaction = m_editor->transaction(problem);
     m_words->setPlainText(problem.isEmpty() ? words.lines(transaction).join(u'\n') : QString());

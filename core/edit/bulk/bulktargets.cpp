@@ -108,6 +108,8 @@ void BulkTargets::pump()
 void BulkTargets::answered(const std::vector<quint32> &keys, const Result<TransactionResult> &result)
 {
     m_flights.erase(keys.front());
+    if (!result && std::ssize(keys) > m_store.features().transactionLimit) // the store has learned its limit
+        return startOver();
     if (!result) {
         end(result.error());
         return;
@@ -121,6 +123,17 @@ void BulkTargets::answered(const std::vector<quint32> &keys, const Result<Transa
     emit progressed();
     if (alive)
         pump();
+}
+
+void BulkTargets::startOver()
+{
+    m_flights.clear();
+    m_step = TransactionRoom(m_store.features());
+    m_occupied.clear();
+    m_names.clear();
+    m_next = m_checked = 0;
+    m_steps = 0;
+    pump();
 }
 
 void BulkTargets::end(const std::optional<Error> &error)

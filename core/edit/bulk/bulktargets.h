@@ -52,6 +52,7 @@ private:
     [[nodiscard]] KeyRange rangeOfNames() const;
     void pump();
     void answered(const std::vector<quint32> &keys, const Result<TransactionResult> &result);
+    void startOver();
     void end(const std::optional<Error> &error);
 
     KeyStore &m_store;
