@@ -37,6 +37,8 @@ etcdscope_room(
   restoreplan.h
   restoring.cpp
   restoring.h
+  revertedmoves.cpp
+  revertedmoves.h
   revisioncomparison.cpp
   revisioncomparison.h
   visit.h

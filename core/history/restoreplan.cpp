@@ -6,6 +6,7 @@
 #include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
 #include "core/history/restoring.h"
+#include "core/history/revertedmoves.h"
 #include "core/preferences/preferences.h"
 #include "core/store/leases.h"
 #include "core/store/readsteps.h"
@@ -101,7 +102,9 @@ void planKeyRevert(std::span<const KeyChange> changes, const KeyState &now, cons
         wanted = std::move(reverted.state);
     }
     SharedChange change = changeTowardsState(wanted, now, plan);
-    if (change && isMerged) { // etcd has never held this value, so it needs the checks of a save
+    // A merged value needs the checks of a save, unless etcd has held these very bytes.
+    const auto hadValue = [&change](const KeyChange &one) { return one.before.bytes == change->write.value; };
+    if (change && isMerged && std::ranges::none_of(changes, hadValue)) {
         Write merged = change->write;
         merged.isVerbatim = false;
         change = sharedChange({std::move(merged)});
@@ -145,6 +148,8 @@ RestorePlan planEachKey(const KeyChanges &changes, const std::vector<Entry> &pre
                 rules.ruleOf(key).encoding, plan);
         first = end;
     }
+    if (planKey == planKeyRevert)
+        joinRevertedMoves(plan, changes);
     return plan;
 }
 

@@ -144,7 +144,15 @@ void Undoer::stageOpposite(const JournalRun &run, const QByteArray &key)
     inBackground(
         this,
         [run, key, hasHistory = m_keys.store().features().history] {
-            return std::pair(undoOf(run, key), lackingValuesSentence(run, key, hasHistory));
+            const JournalRun whole = withMovedValues(run);
+            QStringList sentences{lackingValuesSentence(whole, key, hasHistory)};
+            if (key.isEmpty() && keepsCreatedKeys(whole))
+                sentences += tr("The keys that the change created are kept, because they may hold the last "
+                                "copy of a deleted value. You can undo each by itself in Change History.");
+            if (whole.summary().bytes > run.summary().bytes)
+                sentences += tr("Where the previous value of a renamed key is gone, the key is renamed back "
+                                "with the value of its new name.");
+            return std::pair(undoOf(whole, key), sentences.join(u' ').trimmed());
         },
         [this, run, key](const std::pair<StagedChanges, QString> &opposite) {
             const auto &[changes, lacking] = opposite;

@@ -60,12 +60,41 @@ bool endedLock(const JournalEntry &entry)
            recipeOf(entry.key, entry.before->lease.stored(), entry.before->value);
 }
 
+bool keepsCreatedKeys(const JournalRun &run)
+{
+    bool losesValue = !run.withheld.isEmpty();
+    for (qsizetype i = 0; run.summary().lacksValues && !losesValue && i < run.size(); ++i)
+        losesValue = run.at(i).lacksValues && !run.at(i).after && run.at(i).partner.isEmpty();
+    return losesValue && run.summary().created > 0;
+}
+
+JournalRun withMovedValues(const JournalRun &run)
+{
+    if (!run.summary().lacksValues || run.summary().renamed == 0)
+        return run;
+    JournalRun whole = run.withoutEntries();
+    for (qsizetype i = 0; i < run.size(); ++i) {
+        JournalEntry entry = run.at(i);
+        const JournalEntry &next = run.at(std::min(i + 1, run.size() - 1));
+        // Without a position, readLackingValues() has not read the written value.
+        if (entry.lacksValues && entry.before && next.key == entry.partner && next.after &&
+            !next.lacksValues && next.position.isValid()) {
+            entry.before->value = *next.after;
+            entry.lacksValues = false;
+        }
+        whole.append(std::move(entry));
+    }
+    return whole;
+}
+
 StagedChanges undoOf(const JournalRun &run, const QByteArray &key)
 {
+    const bool keepsCreated = key.isEmpty() && keepsCreatedKeys(run);
     StagedChanges changes;
     for (qsizetype i = 0; i < run.size(); ++i) {
         const JournalEntry &entry = run.at(i);
-        if (entry.concerns(key) && !entry.lacksValues && !endedLock(entry))
+        const bool isKept = keepsCreated && !entry.before && entry.partner.isEmpty();
+        if (entry.concerns(key) && !entry.lacksValues && !endedLock(entry) && !isKept)
             changes.append(sharedChange({oppositeOf(entry), run.tag.id}));
     }
     return inOrder(std::move(changes));

@@ -20,8 +20,14 @@ class BulkPlan;
 [[nodiscard]] Write oppositeOf(const JournalEntry &entry);
 /// Whether the entry deleted the key of a lock. Such a key is not brought back: nobody would release it.
 [[nodiscard]] bool endedLock(const JournalEntry &entry);
+/// Whether the undo of the whole run leaves the keys that the run has created. It does so if it cannot bring
+/// back a deleted key, because a created key may hold the last copy of that value.
+[[nodiscard]] bool keepsCreatedKeys(const JournalRun &run);
+/// Returns `run` with the value of each new name of a renaming as that of its old name, where only the old
+/// name lacks its values. The undo then renames the key back, unless somebody has changed it.
+[[nodiscard]] JournalRun withMovedValues(const JournalRun &run);
 /// Returns the changes that take back a run, or only its entry for `key` if that is not empty. Entries
-/// that lack their values are left out; see readLackingValues().
+/// that lack their values are left out; see readLackingValues() and keepsCreatedKeys().
 [[nodiscard]] StagedChanges undoOf(const JournalRun &run, const QByteArray &key = {});
 
 /// Returns the changes that delete the keys of a plan with values.

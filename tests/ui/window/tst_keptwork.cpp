@@ -231,8 +231,8 @@ private slots:
         openKept();
         QVERIFY(w->trigger("view.changes") && w->trigger("changes.undoWrite"));
         ETCDSCOPE_SOON(w->says("changesMessage", ": /gone. The values were not stored"));
-        QVERIFY(apply());
-        QCOMPARE(all(), "");
+        QVERIFY(w->says("changesMessage", "may hold the last copy") && keys().stage().changes().isEmpty());
+        QCOMPARE(all(), "/new 2");
     }
 
     void aLaterUndoTakesOnlyTheVersionThatItNames()
