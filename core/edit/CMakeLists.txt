@@ -22,6 +22,8 @@ etcdscope_room(
   bulk/bulktargets.h
   deletioncauses.cpp
   deletioncauses.h
+  denials.cpp
+  denials.h
   draft.cpp
   draft.h
   guard/appchecker.h
@@ -56,6 +58,8 @@ etcdscope_room(
   savedwork.h
   secretfilter.cpp
   secretfilter.h
+  stage/changeset.cpp
+  stage/changeset.h
   stage/stage.cpp
   stage/stage.h
   stage/stageapply.cpp

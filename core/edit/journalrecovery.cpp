@@ -14,8 +14,6 @@ namespace etcdscope {
 namespace {
 
 constexpr qsizetype entriesAtOnce = 1'024;
-// In ms. A write without an answer may still be applied until etcd gives it up, by default after 7 s.
-constexpr int lateWriteTime = 8'000;
 
 /// Infers from the key's current state `now` (null = missing) whether an interrupted write happened. Returns
 /// nothing if it did not, so that there is nothing to undo.

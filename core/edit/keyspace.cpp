@@ -53,7 +53,7 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
     , m_preferences(std::make_unique<Preferences>())
     , m_pending(m_journal, *m_preferences)
     , m_deletions(std::make_unique<DeletionCauses>(m_feed, m_index))
-    , m_apply(std::make_unique<StageApply>(*this))
+    , m_apply(std::make_unique<StageApply>(*this, m_pending.stageToApply()))
     , m_recovery(std::make_unique<JournalRecovery>(*this))
 {
     m_preferences->useKeptMasks(drafts().masks());

@@ -97,6 +97,8 @@ signals:
     void closing();
     /// workPath() is known now, or files of other work were moved there.
     void workKept();
+    /// An attempt to write the stage or a ChangeSet has ended.
+    void applyFinished();
 
 private:
     QByteArray m_lastOpened;

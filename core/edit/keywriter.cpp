@@ -14,18 +14,12 @@ namespace {
 
 WriteOutcome summaryOf(const WriteRun &run, const QByteArray &key)
 {
-    quint32 first = 0;
-    while (first + 1 < run.total() && run.outcomeOf(first) == KeyOutcome::Done)
-        ++first;
-    KeyOutcome became = run.count(KeyOutcome::Unknown) > 0 ? KeyOutcome::Unknown : run.outcomeOf(first);
-    if (became == KeyOutcome::Pending && run.total() > 1) // the run has failed before this key
-        became = KeyOutcome::Refused;
+    const KeyOutcome became = run.outcomeOf(0);
     WriteOutcome outcome{.key = key, .position = run.position(), .error = run.error()};
     outcome.kind = became == KeyOutcome::Done      ? WriteOutcome::Kind::Done
                    : became == KeyOutcome::Refused ? WriteOutcome::Kind::Failed
                    : became == KeyOutcome::Unknown ? WriteOutcome::Kind::Unknown
                                                    : WriteOutcome::Kind::Conflict;
-    outcome.written = run.count(KeyOutcome::Done);
     outcome.settledByReading = run.settledByReading() > 0;
     if (!run.exceptions().empty()) {
         outcome.theirs = run.exceptions().back().theirs;
@@ -48,12 +42,7 @@ KeyWriter::~KeyWriter() = default;
 
 quint64 KeyWriter::start(const Write &write, const Consent &consent)
 {
-    return startAll({write}, consent);
-}
-
-quint64 KeyWriter::startAll(std::vector<Write> writes, const Consent &consent)
-{
-    return begin(m_journal.newRun(), std::move(writes), consent);
+    return begin(m_journal.newRun(), write, consent);
 }
 
 quint64 KeyWriter::startUndo(const Write &write, quint64 undone, const Consent &consent)
@@ -63,15 +52,15 @@ quint64 KeyWriter::startUndo(const Write &write, quint64 undone, const Consent &
     strict.isVerbatim = true;
     if (write.wanted == Write::Wanted::Gone) // the same value with another lease is somebody else's key
         strict.lease = LeaseChoice::detach();
-    return begin(m_journal.newRun(RunTag::Kind::Undo, undone), {strict}, consent);
+    return begin(m_journal.newRun(RunTag::Kind::Undo, undone), strict, consent);
 }
 
-quint64 KeyWriter::begin(const RunTag &tag, std::vector<Write> writes, const Consent &consent)
+quint64 KeyWriter::begin(const RunTag &tag, const Write &write, const Consent &consent)
 {
     const quint64 id = tag.id;
-    const QByteArray key = writes.front().key;
-    const TimeToLive timeToLive = writes.front().timeToLive;
-    const WriteReview review(m_store, m_guard, tag, WriteList::apart(std::move(writes)), consent);
+    const QByteArray key = write.key;
+    const TimeToLive timeToLive = write.timeToLive;
+    const WriteReview review(m_store, m_guard, tag, WriteList::apart({write}), consent);
     m_runs.push_back({id, key, nullptr, {}});
     if (m_leases && timeToLive.kind == TimeToLive::Kind::Seconds) {
         m_runs.back().granting = afterCheck<LeaseState>(review.checkAndConfirm(), this, [this, timeToLive] {
@@ -101,20 +90,16 @@ void KeyWriter::commit(WriteReview review, const QByteArray &key, qint64 newLeas
             }
         });
     const RunTag tag = review.tag();
-    const auto persistence =
-        review.writes()->size() == 1 ? WriteRun::Persistence::Once : WriteRun::Persistence::UntilDone;
-    auto work = std::make_unique<WriteRun>(std::move(review), m_journal, persistence);
+    auto work = std::make_unique<WriteRun>(std::move(review), m_journal, WriteRun::Persistence::Once);
     WriteRun *const run = work.get();
     connect(run, &Job::finished, this, [this, tag, run, key, newLease] {
         const WriteOutcome outcome = summaryOf(*run, key);
-        if (run->total() > 1) // nobody resumes it
-            run->journalUnknown();
-        // Revoking deletes keys. A single write is the only one that certainly has not used the lease.
-        if (newLease != 0 && run->total() == 1 && outcome.written == 0 &&
-            outcome.kind != WriteOutcome::Kind::Unknown)
+        const bool isDone = outcome.kind == WriteOutcome::Kind::Done;
+        // Revoking deletes keys, so the write must certainly not have used the lease.
+        if (newLease != 0 && !isDone && outcome.kind != WriteOutcome::Kind::Unknown)
             letFinish(m_leases->revoke(newLease), this);
-        if (tag.undoes != 0 && outcome.written > 0)
-            m_journal.noteTakenBack(tag.undoes, outcome.written, outcome.position);
+        if (tag.undoes != 0 && isDone)
+            m_journal.noteTakenBack(tag.undoes, 1, outcome.position);
         end(tag.id, outcome);
     });
     std::ranges::find(m_runs, tag.id, &Run::id)->work = std::move(work);

@@ -17,7 +17,7 @@
 namespace etcdscope {
 
 /// Writes single keys for the panels of a window. Each write has a WriteRun of its own, which belongs to this
-/// object. So closing a panel never cancels a write.
+/// object. So closing a panel never cancels a write. For several keys, see ChangeSet.
 class KeyWriter final : public QObject
 {
     Q_OBJECT
@@ -35,10 +35,6 @@ public:
     quint64 start(const Write &write, const Consent &consent = {});
     /// The same for the write that takes back the run `undone`.
     quint64 startUndo(const Write &write, quint64 undone, const Consent &consent = {});
-    /// Writes one key or more, all with the same time to live. A key that somebody else has changed is left
-    /// alone. The outcome is that of the first key that was not written, if there is one; see
-    /// WriteOutcome::written.
-    quint64 startAll(std::vector<Write> writes, const Consent &consent = {});
     /// Creates a key in `directory`. The server chooses the name, and WriteOutcome::key tells it. Returns the
     /// id of the run. Nothing can be compared here, so a second call creates a second key.
     ///
@@ -70,7 +66,7 @@ private:
         Call<void> reviewing = {}; // of a key whose name the server chooses
     };
 
-    quint64 begin(const RunTag &tag, std::vector<Write> writes, const Consent &consent);
+    quint64 begin(const RunTag &tag, const Write &write, const Consent &consent);
     void commit(WriteReview review, const QByteArray &key, qint64 newLease);
     void end(quint64 run, WriteOutcome outcome);
 

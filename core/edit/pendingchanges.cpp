@@ -231,6 +231,8 @@ qint64 PendingChanges::addUnstaged(StagedChanges &changes)
     const qsizetype leftOut = changes.removeIf([this](const SharedChange &change) {
         return m_stage.find(change->write.key) || !canMergeIntoEdit(change->write);
     });
+    if (leftOut > 0) // one half of a renaming must not be staged alone
+        changes = inOrder(std::move(changes));
     return leftOut + add(changes);
 }
 

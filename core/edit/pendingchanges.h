@@ -104,6 +104,7 @@ public:
     /// Calls Stage::rebase(), and merges the new staged value into the key's edit.
     bool resolveStagedConflict(const SharedChange &seen, const QByteArray &value);
     void replaceEndedLeases(TimeToLive timeToLive) { m_stage.replaceEndedLeases(timeToLive); }
+    void detachDeniedLeases() { m_stage.detachDeniedLeases(); }
     void clear();
 
     // Storing pending work in the work file, and restoring it.
@@ -122,11 +123,8 @@ public:
     /// For WorkKeeper, when the set of secrets that it stores has changed.
     void emitKeptChanged() { emit m_drafts.keptChanged(); }
 
-    // StageCheck and StageApply record what the cluster has answered. See the methods of Stage.
-
-    void updateStaged(std::vector<Stage::Replacement> changes) { m_stage.update(std::move(changes)); }
-    void setBeingWritten(StagedChanges changes) { m_stage.setBeingWritten(std::move(changes)); }
-    void setEndedLeases(const QSet<qint64> &leases) { m_stage.setEndedLeases(leases); }
+    /// Only for the StageApply of the key space, which records what the cluster has answered.
+    [[nodiscard]] Stage &stageToApply() { return m_stage; }
 
     // Updates after this program has written a key.
 

@@ -21,6 +21,17 @@ enum class KeyOutcome : quint8 {
     Refused,  ///< the cluster refused the write
 };
 
+/// Why the cluster denies the user a write.
+enum class Denial : quint8 {
+    None,
+    Key,   ///< the user may not write the key
+    Lease, ///< the user may write the key, but not attach it to its lease
+};
+
+/// In milliseconds. A write without an answer may still be applied until etcd gives it up, by default after
+/// 7 s.
+constexpr int lateWriteTime = 8'000;
+
 /// How the write of one key ended.
 struct WriteOutcome
 {
@@ -38,7 +49,6 @@ struct WriteOutcome
     std::optional<Error> error = {};
     bool settledByReading = false; ///< Done, but no answer came: the key was read to find that out
     quint64 run = 0;               ///< the id that KeyWriter::start() returned
-    qint64 written = 0;            ///< how many keys were certainly written
 };
 
 } // namespace etcdscope

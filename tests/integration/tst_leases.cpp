@@ -2,6 +2,7 @@
 #include "core/base/foreachcall.h"
 #include "core/base/steadytime.h"
 #include "core/coordination/leasecontents.h"
+#include "core/edit/stage/changeset.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/otherclient.h"
@@ -165,13 +166,16 @@ private slots:
     {
         KeyWriter &writer = link().keys().writer();
         m_server.etcdctl({"put", "/k/7", "theirs"});
+        ETCDSCOPE_SOON(link().keys().index().find("/k/7"));
         std::vector<Write> writes;
         for (int i = 0; i < 300; ++i)
             writes.push_back(Write::create("/k/" + QByteArray::number(i), "v", LeaseChoice::detach(),
                                            TimeToLive::of(600)));
-        const auto outcome = awaited(writer.outcomeOf(writer.startAll(writes)));
-        QCOMPARE(outcome->kind, WriteOutcome::Kind::Conflict);
-        QCOMPARE(outcome->written, 299);
+        ChangeSet changes(link().keys());
+        changes.add(writes);
+        QCOMPARE(applied(changes).kind, StageApply::Report::Kind::Blocked);
+        changes.stage().dropIf(&StagedChange::isOvertaken);
+        QCOMPARE(applied(changes).written, 299);
         QCOMPARE(fieldOfKey(m_server, "/k/7", "Lease"), 0);
         QCOMPARE(leaseReport(m_server, fieldOfKey(m_server, "/k/0", "Lease")).count("/k/"), 299);
 
@@ -184,6 +188,13 @@ private slots:
 private:
     static constexpr int manyKeys = 10'100;
 
+    [[nodiscard]] static StageApply::Report applied(ChangeSet &changes)
+    {
+        changes.apply().start(StageApply::Manner::InParts);
+        const bool hasEnded = QTest::qWaitFor([&changes] { return !changes.apply().isActive(); }, 60'000);
+        return hasEnded ? changes.apply().report()
+                        : StageApply::Report{.kind = StageApply::Report::Kind::Stopped};
+    }
     [[nodiscard]] qint64 leaseWithManyKeys()
     {
         const qint64 id = leaseWithKeys(m_server, 600, {});
@@ -191,8 +202,9 @@ private:
         writes.reserve(manyKeys);
         for (int i = 0; i < manyKeys; ++i)
             writes.push_back(Write::create("/k/" + QByteArray::number(i), "v", LeaseChoice::of(id)));
-        KeyWriter &writer = link().keys().writer();
-        const bool isWritten = awaited(writer.outcomeOf(writer.startAll(writes)))->written == manyKeys;
+        ChangeSet changes(link().keys());
+        changes.add(writes);
+        const bool isWritten = applied(changes).written == manyKeys;
         const auto isIndexed = [this] { return link().keys().index().keyCount() == manyKeys; };
         return isWritten && QTest::qWaitFor(isIndexed, 60'000) ? id : 0;
     }

@@ -93,6 +93,10 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, Stag
     connect(m_leaveOut, &QPushButton::clicked, this,
             [this] { StagePanel::unstageAndReport(m_keys, m_sheets.message(), &StagedChange::isOvertaken); });
     connect(&keys.apply(), &StageApply::finished, this, &ApplyBar::showReport);
+    connect(&keys.apply(), &StageApply::settled, this, [this] {
+        if (m_keys.apply().report().written == 0) // otherwise provedWritten() says it
+            showReport();
+    });
     connect(&keys.apply().check(), &StageCheck::foundDeleted, this, [this](qint64 changes) {
         if (!m_keys.apply().isActive()) // otherwise the report says it
             m_sheets.message().showMessage(Severity::Note, ChangeText::alreadyDeleted(changes));
@@ -149,7 +153,7 @@ QString ApplyBar::promise() const
 void ApplyBar::follow()
 {
     const Stage::Counts counts = m_keys.stage().counts();
-    const bool isBusy = m_keys.jobs().isRunning(Job::Type::Apply, &m_keys);
+    const bool isBusy = m_keys.apply().isActive();
     m_stop->setVisible(isBusy || m_isWaiting);
     m_button->setVisible(isBusy || counts.changes > 0);
     m_leaveOut->setVisible(!isBusy && counts.conflicts > 1);
@@ -212,7 +216,7 @@ void ApplyBar::askOrApply()
     sheet->setWords(tr("Apply %Ln change(s) to %1?", nullptr, int(counts.changes)).arg(m_target.text()),
                     tr("Apply"));
     listProblems(*sheet);
-    const StoreFeatures &limits = m_keys.apply().check().limits();
+    const StoreFeatures limits = m_keys.apply().limits();
     const QCheckBox *const tryOne =
         m_parts > 1 && limits.transactions && counts.changes <= 10'000
             ? sheet->addSwitch(tr("&Try one transaction: this server has higher limits"), "applyTryOne",

@@ -6,6 +6,7 @@
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/storetext.h"
 #include "ui/values/linetext.h"
 
@@ -212,19 +213,6 @@ QString ChangeText::conflict(const StagedChange &change, const StoreFeatures &fe
     return text.arg(positionText(features, change.theirs->modRevision));
 }
 
-QString ChangeText::obstacle(const Stage &stage)
-{
-    const auto first = std::ranges::find_if(stage.changes(), &StagedChange::isOvertaken);
-    if (first == stage.changes().end())
-        return stage.counts().endedLeases > 0 ? tr("A lease has ended.")
-                                              : tr("Other clients keep writing these keys. Try again.");
-    const QString key = shortName((*first)->write.key);
-    return stage.counts().conflicts == 1 ? tr("%1 was modified in the meantime.").arg(key)
-                                         : tr("%1 and %Ln other key(s) were modified in the meantime.",
-                                              nullptr, int(stage.counts().conflicts - 1))
-                                               .arg(key);
-}
-
 QString ChangeText::alreadyDeleted(qint64 keys)
 {
     return tr("%Ln key(s) staged for deletion had already been deleted.", nullptr, int(keys));
@@ -255,18 +243,20 @@ QString ChangeText::outcome(const StageApply::Report &report, const Stage &stage
                                        : tr("Applied %Ln change(s) at %1.", nullptr, int(report.written))
                                              .arg(positionText(features, report.position.value));
     case Blocked:
-        return obstacle(stage) + u' ' + written;
+        return PendingText::obstacleSentence(stage) + u' ' + written;
     case TooLarge:
         return tr("The transaction is too large for this server. %1").arg(written);
     case Failed:
         if (report.written == 0 && report.error && isDeclined(*report.error))
             return tr("Canceled. Your changes are still staged.");
-        return written + u' ' + errorText(report.error.value_or(Error()));
+        return written + u' ' + PendingText::failureSentence(stage, report.error.value_or(Error()));
     case Unknown:
         return tr("No response: the outcome of %Ln change(s) is not known until the cluster responds. "
                   "Applying again is safe.",
                   nullptr, int(stage.counts().unsure)) +
                (report.written > 0 ? u' ' + written : QString());
+    case Lost:
+        return tr("The cluster answers again. %1").arg(written);
     case OtherHistory:
         return tr("Stopped because the cluster's data was replaced, for example by a backup. Changes that "
                   "were already written may be gone. They are in Change History, and the others are still "

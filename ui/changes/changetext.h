@@ -45,7 +45,6 @@ public:
 private:
     [[nodiscard]] static QString outcome(const StageApply::Report &report, const Stage &stage,
                                          const StoreFeatures &features);
-    [[nodiscard]] static QString obstacle(const Stage &stage);
 };
 
 } // namespace etcdscope

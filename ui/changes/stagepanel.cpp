@@ -40,7 +40,6 @@ namespace etcdscope {
 
 StagePanel::StagePanel(Link &link, WriteTarget &target, SheetStack &sheets, QWidget *parent)
     : QWidget(parent)
-    , m_link(link)
     , m_keys(link.keys())
     , m_target(target)
     , m_sheets(sheets)
@@ -120,7 +119,7 @@ void StagePanel::selectFirstObstacle()
     const auto first = std::ranges::find_if(std::as_const(m_rows), [&](const SharedChange &change) {
         const SharedChange newName = stage.find(change->write.partner);
         return stage.isInConflict(*change) || stage.hasEndedLease(newName ? *newName : *change) ||
-               isForbidden(change->write);
+               denialOf(*change) != Denial::None;
     });
     if (first != m_rows.cend())
         m_list->select((*first)->write.key);
@@ -143,10 +142,14 @@ void StagePanel::unstageAndReport(KeySpace &keys, MessageBar &bar,
 {
     const qint64 chosen = std::ranges::count_if(
         keys.stage().changes(), [&test](const SharedChange &change) { return test(*change); });
+    const bool hasIndexes = std::ranges::any_of(
+        keys.stage().changes(), [](const SharedChange &change) { return !change->indexedRows.isEmpty(); });
     const PendingChanges::Unstaged unstaged = keys.pending().unstage(test);
     QStringList sentences{tr("Unstaged %Ln change(s).", nullptr, int(unstaged.changes))};
     if (unstaged.changes > chosen)
-        sentences += tr("A row and its index entries are always unstaged together.");
+        sentences += hasIndexes ? tr("A row and its index entries are always unstaged together.")
+                                : tr("That includes the deletion of a key that has the same value, and may "
+                                     "be its last copy.");
     if (unstaged.edits > 0)
         sentences += tr("%Ln value(s) kept as unsaved edits.", nullptr, int(unstaged.edits));
     bar.showMessage(Severity::Note, sentences.join(u' '));
@@ -156,11 +159,9 @@ void StagePanel::unstageAndReport(KeySpace &keys, MessageBar &bar,
     });
 }
 
-bool StagePanel::isForbidden(const Write &write) const
+Denial StagePanel::denialOf(const StagedChange &change) const
 {
-    const auto &rights = m_link.rights().rights();
-    return rights &&
-           !(rights->mayWrite(write.key) && (write.partner.isEmpty() || rights->mayWrite(write.partner)));
+    return m_keys.stage().denialOf(change, m_target.writableKeys());
 }
 
 ListCell StagePanel::cell(const QByteArray &key, int column) const
@@ -172,11 +173,11 @@ ListCell StagePanel::cell(const QByteArray &key, int column) const
     if (column == 0)
         return item.title();
     const Stage &stage = m_keys.stage();
-    const QString trouble = stage.isInConflict(*change)    ? tr("conflict")
-                            : stage.hasEndedLease(*change) ? tr("lease ended")
-                            : change->isUnsure             ? tr("outcome unknown")
-                            : isForbidden(change->write)   ? tr("permission denied")
-                                                           : QString();
+    const QString trouble = stage.isInConflict(*change)         ? tr("conflict")
+                            : stage.hasEndedLease(*change)      ? tr("lease ended")
+                            : change->isUnsure                  ? tr("outcome unknown")
+                            : denialOf(*change) != Denial::None ? tr("permission denied")
+                                                                : QString();
     if (trouble.isEmpty()) {
         const ChangeLine line =
             m_lines->line({key, item.before, item.after, m_keys.preferences().rules().ruleOf(key).encoding});
@@ -201,8 +202,14 @@ ReviewItem StagePanel::item(const SharedChange &change)
     } else if (m_keys.stage().hasEndedLease(newName ? *newName : *change)) {
         item.alert = tr("The lease of this key has ended or belongs to another cluster.");
         item.remedies = {{tr("Choose TTL…"), "reviewChooseTime", [this] { askForTimeToLive(); }}};
-    } else if (isForbidden(change->write)) {
+    } else if (const Denial denial = denialOf(*change); denial == Denial::Key) {
         item.alert = tr("This user may not write this key.");
+    } else if (denial == Denial::Lease) {
+        item.alert = PendingText::denialSentence((newName ? newName : change)->write.key, denial);
+        item.remedies = {{tr("Stage Without Lease"), "reviewWithoutLease", [this] {
+                              m_list->setFocus(Qt::OtherFocusReason); // the button is about to go
+                              m_keys.pending().detachDeniedLeases();
+                          }}};
     }
     return item;
 }

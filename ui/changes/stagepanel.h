@@ -44,7 +44,7 @@ public:
 
 private:
     [[nodiscard]] ListCell cell(const QByteArray &key, int column) const;
-    [[nodiscard]] bool isForbidden(const Write &write) const;
+    [[nodiscard]] Denial denialOf(const StagedChange &change) const;
     [[nodiscard]] ReviewItem item(const SharedChange &change);
     void addConflict(ReviewItem &item, const SharedChange &change);
     void settle(const SharedChange &change, const QByteArray &value);
@@ -52,7 +52,6 @@ private:
     void acceptTheirs(const QByteArray &key);
     void askForTimeToLive();
 
-    Link &m_link;
     KeySpace &m_keys;
     WriteTarget &m_target;
     SheetStack &m_sheets;

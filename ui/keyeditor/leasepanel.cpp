@@ -2,6 +2,8 @@
 #include "ui/keyeditor/leasepanel.h"
 
 #include "core/base/steadytime.h"
+#include "core/edit/stage/changeset.h"
+#include "core/edit/writebatch.h"
 #include "core/session/link.h"
 #include "core/store/lockrecipe.h"
 #include "ui/keyeditor/popover.h"
@@ -26,6 +28,7 @@
 #include <QStringList>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -63,6 +66,7 @@ void LeasePanel::setEntry(const QByteArray &key, const std::optional<Entry> &ent
         m_reading.cancel();
         m_renewing.cancel();
         m_writing.cancel(); // what was written is written
+        m_changes = nullptr;
         reset();
         field().setSeconds(60);
     }
@@ -125,7 +129,8 @@ ExpiryPanel::Situation LeasePanel::situation() const
             .expires = lease() != 0,
             .canRefresh = true,
             .isRefreshing = bool(m_keepAlive),
-            .isWriting = m_reading.isActive() || m_writing.isActive()};
+            .isWriting =
+                m_reading.isActive() || m_writing.isActive() || (m_changes && m_changes->apply().isActive())};
 }
 
 void LeasePanel::write(Act act)
@@ -169,24 +174,48 @@ void LeasePanel::setTimeToLive(const std::vector<Entry> &entries, TimeToLive tim
     std::vector<Write> writes;
     for (const Entry &entry : entries)
         writes.push_back(Write::setTimeToLive(entry, timeToLive));
-    if (stages()) {
+    TransactionRoom room(m_keys.apply().limits());
+    const bool fits = std::ranges::all_of(writes, [&room](const Write &write) {
+        return room.add({&write, 1});
+    });
+    if (stages() || !fits) { // only the Changes page can say that a write takes several batches
         const qint64 leftOut = m_keys.pending().put(writes).leftOut;
         say(leftOut > 0 ? tr("Not staged for %1: see Changes").arg(keysText(leftOut))
                         : tr("Staged for %1").arg(keysText(qint64(writes.size()))));
+        if (!stages())
+            message().showMessage(Severity::Note,
+                                  tr("These keys do not fit in one transaction, so the change "
+                                     "is staged. Apply it on the Changes page."));
         return check();
     }
-    m_writing = m_keys.writer().outcomeOf(m_keys.writer().startAll(writes));
-    m_writing.then(this, [this, timeToLive = writes.front().timeToLive,
-                          total = qint64(writes.size())](const Result<WriteOutcome> &outcome) {
-        if (outcome->kind == WriteOutcome::Kind::Done)
-            say((timeToLive.kind == TimeToLive::Kind::None ? tr("TTL removed from %1") : tr("TTL set for %1"))
-                    .arg(keysText(total)));
+    const QString done =
+        (timeToLive.kind == TimeToLive::Kind::None ? tr("TTL removed from %1") : tr("TTL set for %1"))
+            .arg(keysText(qint64(writes.size())));
+    const auto showOutcome = [this, done](const QString &shortfall, const std::optional<Error> &error) {
+        if (shortfall.isEmpty())
+            say(done);
         else
-            message().showMessage(severityOf(outcome->error, Severity::Warning),
-                                  PendingText::shortfall(*outcome, total));
+            message().showMessage(severityOf(error, Severity::Warning), shortfall);
         check();
         emit written();
-    });
+    };
+    if (writes.size() == 1) {
+        m_writing = m_keys.writer().outcomeOf(m_keys.writer().start(writes.front()));
+        m_writing.then(this, [showOutcome](const Result<WriteOutcome> &outcome) {
+            const bool isDone = outcome->kind == WriteOutcome::Kind::Done;
+            showOutcome(isDone ? QString() : PendingText::shortfall(*outcome), outcome->error);
+        });
+    } else {
+        m_changes = new ChangeSet(m_keys);
+        connect(m_changes, &ChangeSet::reported, this, [this, showOutcome, set = m_changes.data()] {
+            const StageApply::Report &report = set->apply().report();
+            if (set == m_changes) // otherwise another key is shown
+                showOutcome(PendingText::shortfall(report, set->stage()), report.error);
+        });
+        m_changes->add(writes);
+        m_changes->apply().start(StageApply::Manner::AtOnce);
+        m_changes->release();
+    }
     check();
 }
 

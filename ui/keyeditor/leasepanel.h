@@ -4,6 +4,7 @@
 #include "core/coordination/leasecontents.h"
 #include "ui/keyeditor/expirypanel.h"
 
+#include <QPointer>
 #include <QWidget>
 
 #include <memory>
@@ -17,6 +18,7 @@ class QPushButton;
 
 namespace etcdscope {
 
+class ChangeSet;
 class Link;
 
 /// The expiry of the open key in a store with leases (v3). The time to live of a lease cannot be changed, so
@@ -56,6 +58,7 @@ private:
     Call<LeaseContents> m_reading;
     Call<LeaseState> m_renewing;
     Call<WriteOutcome> m_writing;
+    QPointer<ChangeSet> m_changes; // the write of all keys on the lease
 };
 
 } // namespace etcdscope

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keyeditor/timetolivesheet.h"
 
-#include "core/base/chained.h"
 #include "core/edit/keyspace.h"
 #include "core/store/lockrecipe.h"
 #include "core/store/readsteps.h"
@@ -19,7 +18,7 @@
 namespace etcdscope {
 
 TimeToLiveSheet::TimeToLiveSheet(KeySpace &keys, WriteTarget &target, const std::vector<QByteArray> &names)
-    : EffectSheet(target, QStringLiteral("severalTtl"), Kind::Form)
+    : ChangeSetSheet(keys, target, QStringLiteral("severalTtl"), Kind::Form)
     , m_keys(keys)
     , m_field(addTimeToLive(tr("New &TTL"), "severalTtlField", 60, true))
     , m_reading(readKeys(keys.store(), names, {}, DeniedKeys::Fail))
@@ -29,11 +28,14 @@ TimeToLiveSheet::TimeToLiveSheet(KeySpace &keys, WriteTarget &target, const std:
     QPushButton *const stage = addStageButton(QStringLiteral("severalTtl"));
     connect(stage, &QPushButton::clicked, this, &TimeToLiveSheet::stageKeys);
     showEffect([this, stage] {
-        Effect now = effect();
+        Effect now = withObstacles(effect());
         stage->setEnabled(now.problem.isEmpty());
         return now;
     });
     connect(this, &EffectSheet::confirmed, this, &TimeToLiveSheet::writeKeys);
+    connect(&changes().stage(), &Stage::changed, this, &TimeToLiveSheet::showCount);
+    connect(&changes().apply(), &Job::stateChanged, stage,
+            [this, stage] { stage->setDisabled(changes().apply().isActive()); });
     m_reading.then(this, [this, names](const Result<std::vector<Entry>> &entries) {
         checkKeys(entries, names);
         follow();
@@ -47,64 +49,69 @@ void TimeToLiveSheet::checkKeys(const Result<std::vector<Entry>> &entries,
         m_problem = tr("The keys could not be read. %1").arg(errorSentence(entries.error()));
         return;
     }
-    m_entries = *entries;
     m_problem.clear();
     QSet<QByteArray> missing(names.begin(), names.end());
-    for (const Entry &entry : m_entries) {
+    std::vector<Write> writes;
+    writes.reserve(entries->size());
+    for (const Entry &entry : *entries) {
         missing.remove(entry.key);
+        writes.push_back(Write::setTimeToLive(entry, typedTimeToLive()));
         if (recipeOf(entry.key, entry.lease.idIfKnown(), entry.value))
             m_problem = tr("%1 is a lock and must keep its holder's lease. Select the keys without it.")
                             .arg(shortName(entry.key));
     }
     if (!missing.isEmpty())
         m_problem = tr("%1 does not exist. Select the keys without it.").arg(shortName(*missing.cbegin()));
+    if (m_problem.isEmpty())
+        changes().add(writes);
+}
+
+void TimeToLiveSheet::showCount()
+{
+    const StagedChanges &all = changes().stage().changes();
+    m_leased =
+        std::ranges::count_if(all, [](const SharedChange &one) { return one->write.leaseAfter() != 0; });
+    setWords(tr("Set the TTL of %1 in %2").arg(keysText(all.size()), target().text()), tr("Set TTL"));
+    follow();
 }
 
 EffectSheet::Effect TimeToLiveSheet::effect() const
 {
-    const auto leased = std::ranges::count_if(m_entries, [](const Entry &entry) { return entry.lease != 0; });
     return {.text = m_field->seconds() ? tr("The keys are deleted when this time is over. Leave the field "
                                             "empty to remove their TTL.")
                                        : tr("The keys will not expire."),
             .problem = m_problem.isEmpty() ? m_field->problem() : m_problem,
-            .warning = leased > 0 ? tr("%Ln key(s) will leave their lease, so its client no longer keeps "
-                                       "them alive.",
-                                       nullptr, int(leased))
-                                  : QString(),
+            .warning = m_leased > 0 ? tr("%Ln key(s) will leave their lease, so its client no longer keeps "
+                                         "them alive.",
+                                         nullptr, int(m_leased))
+                                    : QString(),
             .isChecking = m_reading.isActive()};
 }
 
-std::vector<Write> TimeToLiveSheet::plannedWrites() const
+TimeToLive TimeToLiveSheet::typedTimeToLive() const
 {
     const std::optional<qint64> seconds = m_field->seconds();
-    std::vector<Write> all;
-    all.reserve(m_entries.size());
-    for (const Entry &entry : m_entries)
-        all.push_back(Write::setTimeToLive(entry, seconds ? TimeToLive::of(*seconds) : TimeToLive::none()));
-    return all;
+    return seconds ? TimeToLive::of(*seconds) : TimeToLive::none();
 }
 
 void TimeToLiveSheet::writeKeys()
 {
-    KeyWriter &writer = m_keys.writer();
-    const auto total = qint64(m_entries.size());
-    const QString done =
-        (m_field->seconds() ? tr("TTL set for %1") : tr("TTL removed from %1")).arg(keysText(total));
-    letFinish(writer.outcomeOf(writer.startAll(plannedWrites(), consent())), this,
-              [this, done, total](const Result<WriteOutcome> &outcome) {
-                  const bool isDone = outcome->kind == WriteOutcome::Kind::Done;
-                  emit reported(isDone ? done : PendingText::shortfall(*outcome, total), isDone);
-              });
-    emit finished();
+    setTimeToLive(typedTimeToLive());
+    write([done = m_field->seconds() ? tr("TTL set for %1") : tr("TTL removed from %1")](qint64 keys) {
+        return done.arg(keysText(keys));
+    });
 }
 
 void TimeToLiveSheet::stageKeys()
 {
-    const qint64 leftOut = m_keys.pending().put(plannedWrites()).leftOut;
-    emit finished();
-    emit reported(leftOut > 0 ? PendingText::skippedKeysSentence(leftOut)
-                              : tr("Staged for %1").arg(keysText(qint64(m_entries.size()))),
-                  leftOut == 0);
+    setTimeToLive(typedTimeToLive());
+    std::vector<Write> writes;
+    for (const SharedChange &change : changes().stage().changes())
+        writes.push_back(change->write);
+    const qint64 leftOut = m_keys.pending().put(writes).leftOut;
+    finish(leftOut > 0 ? PendingText::skippedKeysSentence(leftOut)
+                       : tr("Staged for %1").arg(keysText(qint64(writes.size()))),
+           leftOut == 0);
 }
 
 } // namespace etcdscope

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keyhistory/restoresheet.h"
 
-#include "core/base/chained.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/stageapply.h"
 #include "core/edit/writebatch.h"
@@ -20,24 +19,12 @@
 #include <QPushButton>
 
 #include <algorithm>
+#include <functional>
 #include <utility>
-#include <vector>
 
 namespace etcdscope {
 
 namespace {
-
-/// Puts the first few keys in place of `%1`. Empty if there are no keys.
-QString sentenceWithKeys(const QString &sentence, const QByteArrayList &keys)
-{
-    constexpr qsizetype maxNamed = 5;
-    QStringList names;
-    for (const QByteArray &key : keys.mid(0, maxNamed))
-        names += shortName(key);
-    if (keys.size() > maxNamed)
-        names += RestoreSheet::tr("and %Ln more", nullptr, int(keys.size() - maxNamed));
-    return keys.isEmpty() ? QString() : sentence.arg(names.join(QStringLiteral(", ")));
-}
 
 QString joinedSentences(QStringList sentences)
 {
@@ -48,7 +35,7 @@ QString joinedSentences(QStringList sentences)
 } // namespace
 
 RestoreSheet::RestoreSheet(KeySpace &keys, WriteTarget &target, const RestoreRequest &request)
-    : EffectSheet(target, QStringLiteral("restore"), Kind::Question)
+    : ChangeSetSheet(keys, target, QStringLiteral("restore"), Kind::Question)
     , m_keys(keys)
     , m_title(tr("%1 in %2", "what is done, the connection").arg(request.title, target.text()))
     , m_review(new ReviewPage(this))
@@ -64,12 +51,10 @@ RestoreSheet::RestoreSheet(KeySpace &keys, WriteTarget &target, const RestoreReq
     showEffect([this] { return effect(); }, m_review);
     connect(m_stage, &QPushButton::clicked, this, &RestoreSheet::stageChanges);
     connect(this, &EffectSheet::confirmed, this,
-            [this] { m_needsChangesPage ? stageChanges() : writeChanges(); });
-    // The revisions of the plan would mean other values.
-    connect(&keys.feed(), &LiveFeed::historyReplaced, this, [this] {
-        if (isVisible())
-            emit cancelled();
-    });
+            [this] { m_needsChangesPage ? stageChanges() : write([](qint64) { return QString(); }); });
+    connect(&changes().stage(), &Stage::changed, this, &RestoreSheet::showChanges);
+    connect(&changes().apply(), &Job::stateChanged, this,
+            [this] { m_stage->setEnabled(!changes().apply().isActive() && !shownChanges().isEmpty()); });
     m_planning.then(this, [this](Result<RestorePlan> plan) { showPlan(std::move(plan)); });
 }
 
@@ -81,28 +66,43 @@ void RestoreSheet::showPlan(Result<RestorePlan> plan)
         m_failure = plan.error().kind == ErrorKind::TooLarge
                         ? tr("The values have more than 64 MiB. Select fewer changes.")
                         : tr("The keys could not be read. %1").arg(errorSentence(plan.error()));
-    const StagedChanges changes = m_plan.changes;
-    TransactionRoom room(m_keys.apply().check().limits());
-    m_needsChangesPage = !m_plan.conflicts.isEmpty() || !m_plan.endedLeases.isEmpty() ||
-                         !std::ranges::all_of(changes, [&room](const SharedChange &one) {
-                             return room.add({&one->write, 1});
-                         });
+    TransactionRoom room(m_keys.apply().limits());
+    m_needsChangesPage =
+        !m_plan.conflicts.isEmpty() || !m_plan.endedLeases.isEmpty() ||
+        !std::ranges::all_of(std::as_const(m_plan.changes), [&room](const SharedChange &one) {
+            return room.add({&one->write, 1});
+        });
     if (m_needsChangesPage) {
         setWritesNothing();
         setWords(m_title, tr("Continue in Changes"));
+    } else {
+        changes().stage().add(m_plan.changes);
     }
     m_stage->setVisible(!m_needsChangesPage);
-    m_stage->setEnabled(!changes.isEmpty());
-    m_undoNote->setChanges(m_needsChangesPage ? StagedChanges() : changes);
+    m_undoNote->setChanges(m_needsChangesPage ? StagedChanges() : m_plan.changes);
     m_review->nothing().setContent(tr("Nothing"), {});
-    m_review->setItems(changes.size(), [this, changes](qsizetype i) {
-        ReviewItem item = StagedReview::item(*changes[i], changes);
+    showChanges();
+    follow();
+}
+
+StagedChanges RestoreSheet::shownChanges() const
+{
+    return m_needsChangesPage ? m_plan.changes : changes().stage().changes();
+}
+
+void RestoreSheet::showChanges()
+{
+    const StagedChanges all = shownChanges();
+    StagedChanges rows = all;
+    rows.removeIf(std::mem_fn(&StagedChange::isNewName));
+    m_stage->setEnabled(!all.isEmpty() && !changes().apply().isActive());
+    m_review->setItems(rows.size(), [this, rows, all](qsizetype i) {
+        ReviewItem item = StagedReview::item(*rows[i], all);
         item.encoding = m_keys.preferences().rules().ruleOf(item.key).encoding;
-        if (changes[i]->isOvertaken)
-            item.alert = tr("A later change collides with this one.");
+        item.alert = m_needsChangesPage && rows[i]->isOvertaken ? tr("A later change collides with this one.")
+                                                                : obstacleOf(*rows[i]);
         return item;
     });
-    follow();
 }
 
 EffectSheet::Effect RestoreSheet::effect() const
@@ -113,9 +113,9 @@ EffectSheet::Effect RestoreSheet::effect() const
     const bool skipsKeys = !m_plan.unavailable.isEmpty() || !m_plan.locks.isEmpty();
     const auto deletions = std::ranges::count(m_plan.changes, Write::Wanted::Gone,
                                               [](const SharedChange &one) { return one->write.wanted; });
-    return {
+    const Effect planned{
         .text = joinedSentences(
-            {sentenceWithKeys(tr("Later changes are kept in %1."), m_plan.merged),
+            {PendingText::withKeys(tr("Later changes are kept in %1."), m_plan.merged),
              m_needsChangesPage ? tr("Nothing is written until you apply it in Changes.") : QString()}),
         .problem = !m_plan.changes.isEmpty() ? QString()
                    : skipsKeys               ? tr("There is nothing else to write.")
@@ -124,47 +124,36 @@ EffectSheet::Effect RestoreSheet::effect() const
                       ? tr("This deletes %1.").arg(keysText(deletions))
                       : QString(),
         .warning = joinedSentences(
-            {sentenceWithKeys(tr("A later change collides in %1. You choose what to keep in the next step."),
-                              m_plan.conflicts),
-             sentenceWithKeys(tr("The lease of %1 has ended. You choose a TTL in the next step."),
-                              m_plan.endedLeases),
-             sentenceWithKeys(tr("The lease of %1 at that time is not known, so only the value is restored."),
-                              m_plan.unknownLeases),
-             sentenceWithKeys(tr("Skipped, because the value was compacted: %1."), m_plan.unavailable),
-             sentenceWithKeys(tr("Skipped, because only its holder may write a lock: %1."), m_plan.locks)})};
-}
-
-void RestoreSheet::writeChanges()
-{
-    std::vector<Write> writes;
-    for (const SharedChange &change : std::as_const(m_plan.changes))
-        writes.push_back(change->write);
-    KeyWriter &writer = m_keys.writer();
-    letFinish(writer.outcomeOf(writer.startAll(std::move(writes), consent())), this,
-              [this](const Result<WriteOutcome> &outcome) {
-                  const bool isDone = outcome->kind == WriteOutcome::Kind::Done;
-                  emit reported(isDone ? QString() : PendingText::shortfall(*outcome, m_plan.changes.size()),
-                                isDone);
-              });
-    emit finished();
+            {PendingText::withKeys(
+                 tr("A later change collides in %1. You choose what to keep in the next step."),
+                 m_plan.conflicts),
+             PendingText::withKeys(tr("The lease of %1 has ended. You choose a TTL in the next step."),
+                                   m_plan.endedLeases),
+             PendingText::withKeys(
+                 tr("The lease of %1 at that time is not known, so only the value is restored."),
+                 m_plan.unknownLeases),
+             PendingText::withKeys(tr("Skipped, because the value was compacted: %1."), m_plan.unavailable),
+             PendingText::withKeys(tr("Skipped, because only its holder may write a lock: %1."),
+                                   m_plan.locks)})};
+    return m_needsChangesPage ? planned : withObstacles(planned);
 }
 
 void RestoreSheet::stageChanges()
 {
-    StagedChanges staged = m_plan.changes;
+    const StagedChanges shown = shownChanges();
+    StagedChanges staged = shown;
     const qint64 leftOut = m_keys.pending().addUnstaged(staged);
     QByteArrayList skipped;
-    for (qsizetype i = 0; leftOut > 0 && i < m_plan.changes.size(); ++i) {
-        if (const QByteArray &key = m_plan.changes.at(i)->write.key; !changeOf(staged, key))
+    for (qsizetype i = 0; leftOut > 0 && i < shown.size(); ++i) {
+        if (const QByteArray &key = shown.at(i)->write.key; !changeOf(staged, key))
             skipped += key;
     }
-    emit finished();
+    finish(PendingText::withKeys(tr("Staged %1.").arg(keysText(staged.size())) + u' ' +
+                                     tr("Skipped, because of an unsaved edit or a staged change: %1."),
+                                 skipped),
+           leftOut == 0);
     if (leftOut == 0)
         Workspace::lead(this, ToStage{.api = m_keys.store().api()});
-    emit reported(sentenceWithKeys(tr("Staged %1.").arg(keysText(staged.size())) + u' ' +
-                                       tr("Skipped, because of an unsaved edit or a staged change: %1."),
-                                   skipped),
-                  leftOut == 0);
 }
 
 } // namespace etcdscope

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/history/restoreplan.h"
-#include "ui/workspace/effectsheet.h"
+#include "ui/review/changesetsheet.h"
 
 #include <functional>
 #include <optional>
@@ -23,7 +23,7 @@ struct RestoreRequest
 ///
 /// It writes a plan itself if that fits into one transaction and leaves nothing to decide. Any other plan is
 /// staged, because the Changes page has the questions about conflicts, ended leases and batches.
-class RestoreSheet final : public EffectSheet
+class RestoreSheet final : public ChangeSetSheet
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(RestoreSheet)
@@ -32,15 +32,11 @@ public:
     /// `keys` and `target` are borrowed.
     RestoreSheet(KeySpace &keys, WriteTarget &target, const RestoreRequest &request);
 
-signals:
-    /// The user has confirmed or staged, so the sheet can be left. It must live until reported().
-    void finished();
-    void reported(const QString &text, bool isComplete);
-
 private:
     void showPlan(Result<RestorePlan> plan);
+    [[nodiscard]] StagedChanges shownChanges() const;
+    void showChanges();
     [[nodiscard]] Effect effect() const;
-    void writeChanges();
     void stageChanges();
 
     KeySpace &m_keys;

@@ -3,7 +3,6 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
-#include "core/edit/stage/stageapply.h"
 #include "core/history/revisioncomparison.h"
 #include "ui/keyhistory/baselinefile.h"
 #include "ui/keyhistory/restoremodel.h"
@@ -101,7 +100,7 @@ SummaryView::SummaryView(const Sources &sources, BaselineChooser &from, const Ba
         if (m_sinceRevision && until() == 0)
             compareAgain();
     };
-    connect(&sources.keys.apply(), &StageApply::finished, this, followWrite);
+    connect(&sources.keys, &KeySpace::applyFinished, this, followWrite);
     connect(&sources.keys.writer(), &KeyWriter::finished, this, followWrite);
 }
 

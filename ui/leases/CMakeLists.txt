@@ -28,6 +28,7 @@ etcdscope_room(
   widgets
   ui_workspace
   ui_values
+  ui_review
   ui_text
   LIBRARIES
   Qt6::Gui

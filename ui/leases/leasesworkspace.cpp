@@ -408,35 +408,32 @@ void LeasesWorkspace::setLease(const QByteArray &key, LeaseChoice choice)
         const Consent consent = sheet ? sheet->consent() : Consent();
         if (sheet)
             sheets().closeSheet();
-        write({Write::setLease(*read->entry, choice)}, consent,
+        write(Write::setLease(*read->entry, choice), consent,
               (detaches ? tr("Detached %1. It no longer expires.") : tr("Attached %1.")).arg(shortName(key)));
     });
 }
 
 void LeasesWorkspace::askToPutBack()
 {
-    auto *const sheet =
-        new PutBackSheet(target(), m_page->contents(), m_board.find(currentId())->clock.granted() / 1'000,
-                         m_link.keys().preferences().rules());
-    connect(sheet, &PutBackSheet::accepted, this, [this, sheet](const std::vector<Write> &writes) {
-        const Consent consent = sheet->consent();
-        sheets().closeSheet();
-        write(writes, consent, tr("Recreated %1.").arg(keysText(qint64(writes.size()))));
+    auto *const sheet = new PutBackSheet(m_link.keys(), target(), m_page->contents(),
+                                         m_board.find(currentId())->clock.granted() / 1'000);
+    connect(sheet, &ChangeSetSheet::finished, &sheets(), &SheetStack::closeSheet);
+    sheet->reportTo(this, [this](const QString &text, bool isComplete) {
+        isComplete ? emit messageRequested(text) : sheets().message().showMessage(Severity::Warning, text);
     });
     sheets().present(sheet);
 }
 
-void LeasesWorkspace::write(std::vector<Write> writes, const Consent &consent, const QString &done)
+void LeasesWorkspace::write(const Write &write, const Consent &consent, const QString &done)
 {
     KeyWriter &writer = m_link.keys().writer();
-    const auto total = qint64(writes.size());
-    letFinish(writer.outcomeOf(writer.startAll(std::move(writes), consent)), this,
-              [this, done, total](const Result<WriteOutcome> &outcome) {
+    letFinish(writer.outcomeOf(writer.start(write, consent)), this,
+              [this, done](const Result<WriteOutcome> &outcome) {
                   if (outcome->kind == WriteOutcome::Kind::Done)
                       emit messageRequested(done);
                   else
                       sheets().message().showMessage(severityOf(outcome->error, Severity::Warning),
-                                                     PendingText::shortfall(*outcome, total));
+                                                     PendingText::shortfall(*outcome));
               });
 }
 

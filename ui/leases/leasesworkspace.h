@@ -53,7 +53,7 @@ private:
     void askToPutBack();
     void renew();
     void setLease(const QByteArray &key, LeaseChoice choice);
-    void write(std::vector<Write> writes, const Consent &consent, const QString &done);
+    void write(const Write &write, const Consent &consent, const QString &done);
     void sayFailed(const QString &text, const Error &error);
 
     Link &m_link;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/leases/putbacksheet.h"
 
+#include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
 #include "ui/leases/leasekeytable.h"
 #include "ui/text/keytext.h"
 #include "ui/widgets/groupedlist.h"
@@ -11,28 +13,26 @@
 #include <QLabel>
 
 #include <optional>
+#include <vector>
 
 namespace etcdscope {
 
-PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &all, qint64 seconds,
-                           const FormatRules &rules)
-    : EffectSheet(target, QStringLiteral("putBack"), Kind::Form)
+PutBackSheet::PutBackSheet(KeySpace &keys, WriteTarget &target, const LeaseContents &all, qint64 seconds)
+    : ChangeSetSheet(keys, target, QStringLiteral("putBack"), Kind::Form)
     , m_keys(new LeaseKeyTable(QStringLiteral("putBackKeys"), this))
     , m_timeToLive(addTimeToLive(tr("&TTL"), "putBackTimeToLive",
                                  seconds > 0 ? std::optional(seconds) : std::nullopt, true))
 {
     const LeaseContents contents = restorable(all);
-    setWords(tr("Recreate %1 in %2?").arg(keysText(qint64(contents.entries.size())), target.text()),
-             tr("Recreate"));
     showEffect([this] {
         Effect effect{.problem = m_timeToLive->problem(), .isMinor = true};
         if (m_timeToLive->seconds())
-            effect.text = tr("The keys get a new lease that is not kept alive. Existing keys are skipped.");
+            effect.text = tr("The keys get a new lease that is not kept alive.");
         else if (effect.problem.isEmpty())
-            effect.text = tr("The keys will not expire. Existing keys are skipped.");
-        return effect;
+            effect.text = tr("The keys will not expire.");
+        return withObstacles(effect);
     });
-    m_keys->setFormats(rules);
+    m_keys->setFormats(keys.preferences().rules());
     m_keys->setContents(contents);
     add(m_keys);
     if (contents.entries.size() < all.entries.size()) {
@@ -40,19 +40,30 @@ PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &all, qint64
         locks->setText(tr("Keys of locks and elections are left out, because nobody holds them any more."));
         add(locks);
     }
+    connect(&changes().stage(), &Stage::changed, this, &PutBackSheet::showKeys);
+    std::vector<Write> writes;
+    for (const Entry &entry : contents.entries)
+        writes.emplace_back(Write::create(entry.key, entry.value)).isVerbatim = true;
+    changes().add(writes);
+}
+
+/// The table loses the keys that the user has skipped.
+void PutBackSheet::showKeys()
+{
+    const Stage &stage = changes().stage();
+    LeaseContents left = m_keys->contents();
+    std::erase_if(left.entries, [&stage](const Entry &entry) { return !stage.find(entry.key); });
+    std::erase_if(left.keys, [&stage](const QByteArray &key) { return !stage.find(key); });
+    m_keys->setContents(left);
     m_keys->list().fitToRows();
+    setWords(tr("Recreate %1 in %2?").arg(keysText(stage.counts().changes), target().text()), tr("Recreate"));
 }
 
 void PutBackSheet::confirm()
 {
     const std::optional<qint64> seconds = m_timeToLive->seconds();
-    std::vector<Write> writes;
-    for (const Entry &entry : m_keys->contents().entries)
-        writes
-            .emplace_back(Write::create(entry.key, entry.value, LeaseChoice::detach(),
-                                        seconds ? TimeToLive::of(*seconds) : TimeToLive::none()))
-            .isVerbatim = true;
-    emit accepted(writes);
+    setTimeToLive(seconds ? TimeToLive::of(*seconds) : TimeToLive::none());
+    write([](qint64 keys) { return tr("Recreated %1.").arg(keysText(keys)); });
 }
 
 } // namespace etcdscope

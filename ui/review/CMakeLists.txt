@@ -1,6 +1,8 @@
 etcdscope_room(
   ui_review
   SOURCES
+  changesetsheet.cpp
+  changesetsheet.h
   comparepage.cpp
   comparepage.h
   comparepagetaking.cpp
@@ -32,6 +34,7 @@ etcdscope_room(
   values
   preferences
   store
+  keys
   edit
   widgets
   ui_workspace

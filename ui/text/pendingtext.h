@@ -2,9 +2,11 @@
 #pragma once
 
 #include "core/edit/author.h"
+#include "core/edit/stage/stageapply.h"
 #include "core/edit/writeoutcome.h"
 #include "core/store/keystore.h"
 
+#include <QByteArrayList>
 #include <QCoreApplication>
 
 namespace etcdscope {
@@ -23,8 +25,20 @@ public:
     [[nodiscard]] static QString skippedKeysSentence(qint64 keys);
     /// Says that nothing was staged, because `key` has a conflicting staged change or unsaved edit.
     [[nodiscard]] static QString stagingBlockedSentence(const QByteArray &key);
-    /// Says how many of `total` keys were written, and why the others were not.
-    [[nodiscard]] static QString shortfall(const WriteOutcome &outcome, qint64 total);
+    /// Says why the write of one key is not Done.
+    [[nodiscard]] static QString shortfall(const WriteOutcome &outcome);
+    /// Says how many changes of a ChangeSet were written, and why the others in `stage` were not.
+    [[nodiscard]] static QString shortfall(const StageApply::Report &report, const Stage &stage);
+    /// Says why an attempt was Blocked.
+    [[nodiscard]] static QString obstacleSentence(const Stage &stage);
+    /// Names the first denied key of `stage` with the cause, or else describes `error`.
+    [[nodiscard]] static QString failureSentence(const Stage &stage, const Error &error);
+    /// `denial` is not None.
+    [[nodiscard]] static QString denialSentence(const QByteArray &key, Denial denial);
+    /// The warning of a review that takes several transactions.
+    [[nodiscard]] static QString batchesSentence(qsizetype batches);
+    /// Puts the first few keys in place of `%1`. Empty if there are no keys.
+    [[nodiscard]] static QString withKeys(const QString &sentence, const QByteArrayList &keys);
 };
 
 } // namespace etcdscope

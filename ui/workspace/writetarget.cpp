@@ -25,10 +25,21 @@ WriteTarget::WriteTarget(Session &session, QObject *parent, std::optional<Api> a
     connect(&session, &Session::linkAdded, this, &WriteTarget::textChanged);
 }
 
+Link &WriteTarget::link() const
+{
+    Link *const ofApi = m_api ? m_session.linkOf(*m_api) : nullptr;
+    return *(ofApi ? ofApi : m_session.firstLink());
+}
+
 KeySpace &WriteTarget::keys() const
 {
-    Link *const link = m_api ? m_session.linkOf(*m_api) : nullptr;
-    return (link ? link : m_session.firstLink())->keys();
+    return link().keys();
+}
+
+std::optional<KeyRanges> WriteTarget::writableKeys() const
+{
+    const std::optional<AccessRights> &rights = link().rights().rights();
+    return rights && !rights->everything ? std::optional(rights->writable) : std::nullopt;
 }
 
 QString WriteTarget::text() const

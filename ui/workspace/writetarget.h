@@ -3,6 +3,7 @@
 
 #include "core/profiles/environment.h"
 #include "core/store/api.h"
+#include "core/store/keyranges.h"
 
 #include <QObject>
 #include <QString>
@@ -12,6 +13,7 @@
 namespace etcdscope {
 
 class KeySpace;
+class Link;
 class Session;
 
 /// The cluster that a panel writes to, and whether it may write. Panels use this for questions, buttons and
@@ -53,6 +55,9 @@ public:
     /// Returns why nothing can be written now; empty when writing is allowed. A write that is sent anyway is
     /// refused by the session.
     [[nodiscard]] QString refusal() const;
+    /// The keys that the user's roles allow to write; empty if these are all keys, or if that is not known.
+    /// Roles may have changed since, so this marks keys in a review, and the cluster decides.
+    [[nodiscard]] std::optional<KeyRanges> writableKeys() const;
     /// Whether the user can end a refusal(). A snapshot stays read-only.
     [[nodiscard]] bool canUnlock() const;
     /// Call this when the user wants to write although the session is read-only.
@@ -65,6 +70,8 @@ signals:
     void unlockRequested();
 
 private:
+    [[nodiscard]] Link &link() const;
+
     Session &m_session;
     const std::optional<Api> m_api;
     const QString m_name;

@@ -49,6 +49,13 @@ bool isIdle(const Write &write)
     return write.expected && write.valueAfter() == write.expected->value && !write.changesExpiry();
 }
 
+/// Whether the change comes from a revert, a restore or an undo, and is no half of a renaming.
+bool isPlainRollback(const StagedChange &change, Write::Wanted wanted)
+{
+    return change.write.wanted == wanted && change.write.partner.isEmpty() &&
+           (change.write.isVerbatim || change.undoes != 0);
+}
+
 /// Returns the keys of all rows and index changes that are tied to a change for which `test` is true. Two
 /// rows are tied if one takes over an index key of the other.
 std::set<QByteArray> tiedKeys(const StagedChanges &changes,
@@ -87,6 +94,15 @@ bool Stage::isInConflict(const StagedChange &change) const
 {
     const SharedChange other = find(change.write.partner);
     return change.isOvertaken || (other && other->isOvertaken);
+}
+
+Denial Stage::denialOf(const StagedChange &change, const std::optional<KeyRanges> &writable) const
+{
+    const SharedChange other = find(change.write.partner);
+    if (writable &&
+        !(writable->contains(change.write.key) && (!other || writable->contains(other->write.key))))
+        return Denial::Key;
+    return change.denial == Denial::None && other ? other->denial : change.denial;
 }
 
 /// `half` is about to be replaced. The other half of its renaming becomes a change of its own.
@@ -177,13 +193,31 @@ qint64 Stage::restore(const StagedChanges &changes)
     return leftOut;
 }
 
+/// Returns the values that a revert or an undo cannot write back, of the changes for which `test` is true.
+QSet<QByteArray> Stage::blockedValues(const std::function<bool(const StagedChange &)> &test) const
+{
+    QSet<QByteArray> values;
+    for (const SharedChange &change : m_changes) {
+        const bool isBlocked =
+            change->isOvertaken || change->denial != Denial::None || hasEndedLease(*change);
+        if (isBlocked && isPlainRollback(*change, Write::Wanted::Value) && test(*change))
+            values.insert(change->write.value);
+    }
+    return values;
+}
+
 void Stage::dropIf(const std::function<bool(const StagedChange &)> &test)
 {
     const std::set<QByteArray> tied = tiedKeys(m_changes, test);
+    const QSet<QByteArray> blocked = blockedValues(test);
     StagedChanges rest = m_changes;
     rest.removeIf([&](const SharedChange &change) {
         const SharedChange other = find(change->write.partner);
-        return test(*change) || (other && test(*other)) || tied.contains(change->write.key);
+        const std::optional<Entry> &expected = change->write.expected;
+        const bool deletesLastCopy =
+            isPlainRollback(*change, Write::Wanted::Gone) && expected && blocked.contains(expected->value);
+        return test(*change) || (other && test(*other)) || tied.contains(change->write.key) ||
+               deletesLastCopy;
     });
     step(rest);
 }
@@ -199,6 +233,8 @@ bool Stage::rebase(const SharedChange &seen, const QByteArray &value)
     const auto setValue = [&value, &undoes](Write &changed) {
         if (std::exchange(changed.value, value) == value)
             return;
+        const bool isRestored = changed.isVerbatim || undoes != 0;
+        changed.hadExpiry |= isRestored && changed.timeToLive.seconds > 0; // see markRestoredTtl()
         changed.isVerbatim = false;
         changed.isUndo = false;
         undoes = 0;
@@ -232,6 +268,20 @@ void Stage::replaceEndedLeases(TimeToLive timeToLive)
         StagedChange next = *change;
         next.write.lease = LeaseChoice::detach();
         next.write.timeToLive = timeToLive;
+        change = sharedChange(std::move(next));
+    }
+    step(changes);
+}
+
+void Stage::detachDeniedLeases()
+{
+    StagedChanges changes = m_changes;
+    for (SharedChange &change : changes) {
+        if (change->denial != Denial::Lease)
+            continue;
+        StagedChange next = *change;
+        next.write.lease = LeaseChoice::detach();
+        next.denial = Denial::None;
         change = sharedChange(std::move(next));
     }
     step(changes);

@@ -3,6 +3,7 @@
 
 #include "core/edit/stage/stagedchange.h"
 #include "core/edit/writeoutcome.h"
+#include "core/store/keyranges.h"
 
 #include <QHash>
 #include <QList>
@@ -17,7 +18,7 @@ namespace etcdscope {
 
 /// The staged changes of a key space. The stage sends nothing: StageCheck finds its conflicts, and StageApply
 /// writes it. A change leaves when it is written, or when the person takes it out. PendingChanges owns the
-/// stage of a key space, and only that class changes it.
+/// stage of a key space, and a ChangeSet owns one for the changes of a single review.
 class Stage final : public QObject
 {
     Q_OBJECT
@@ -51,6 +52,9 @@ public:
     [[nodiscard]] bool hasBelow(const QByteArray &prefix) const;
     /// Whether the change, or the other half of its renaming, was overtaken.
     [[nodiscard]] bool isInConflict(const StagedChange &change) const;
+    /// Why the user may not write the change or the other half of its renaming: as the cluster has answered,
+    /// or because a key is outside of `writable`, if that is given.
+    [[nodiscard]] Denial denialOf(const StagedChange &change, const std::optional<KeyRanges> &writable) const;
     [[nodiscard]] bool hasEndedLease(const StagedChange &change) const
     {
         return m_endedLeases.contains(change.write.lease.id);
@@ -69,7 +73,8 @@ public:
     /// change of a key that is staged already is left out. Returns how many were.
     qint64 add(const StagedChanges &changes);
     /// Takes out the changes for which `test` is true, with the other halves of renamings. A row of a typed
-    /// table and the changes of its indexes are taken out together.
+    /// table and the changes of its indexes are taken out together. If a revert or an undo cannot write a
+    /// value back, its deletion of a key with that value is taken out too, because that may be the last copy.
     void dropIf(const std::function<bool(const StagedChange &)> &test);
     /// Settles a conflict: the change will overwrite `seen->theirs`. `value` is what the key, or its new
     /// name, shall have. Returns false if `seen` is no longer staged, for example because the key has changed
@@ -77,6 +82,8 @@ public:
     bool rebase(const SharedChange &seen, const QByteArray &value);
     /// Gives this time to live, or none, to all changes whose lease has ended.
     void replaceEndedLeases(TimeToLive timeToLive);
+    /// The changes with Denial::Lease will write their keys without a lease.
+    void detachDeniedLeases();
     [[nodiscard]] bool canUndoLast() const { return !m_steps.isEmpty(); }
     void undoLast();
     [[nodiscard]] bool canRedo() const { return !m_undone.isEmpty(); }
@@ -110,6 +117,7 @@ signals:
 private:
     using Edits = std::map<QByteArray, SharedChange>; // by key; null = no change any more
 
+    [[nodiscard]] QSet<QByteArray> blockedValues(const std::function<bool(const StagedChange &)> &test) const;
     void unlink(const StagedChange &half, Edits &edits) const;
     [[nodiscard]] bool takeOver(const SharedChange &change, const StagedChanges &added, Edits &edits) const;
     void step(StagedChanges changes);

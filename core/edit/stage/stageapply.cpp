@@ -2,6 +2,7 @@
 #include "core/edit/stage/stageapply.h"
 
 #include "core/base/foreachcall.h"
+#include "core/edit/denials.h"
 #include "core/edit/guard/writecheck.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/writebatch.h"
@@ -125,23 +126,29 @@ StoreFeatures limitsOn(const LinkSpeed &link, const StagedChanges &changes, cons
 
 } // namespace
 
-StageApply::StageApply(KeySpace &keys)
+StageApply::StageApply(KeySpace &keys, Stage &stage)
     : Job(Type::Apply, State::Ready)
     , m_keys(keys)
-    , m_stage(keys.stage())
-    , m_check(keys)
+    , m_stage(stage)
+    , m_check(keys, stage)
 {
     connect(&m_check, &StageCheck::finished, this, &StageApply::checked);
     connect(&m_check, &StageCheck::provedWritten, this, [this](qint64 changes) {
         m_report.written += changes;
         m_report.settledByReading = true;
+        if (m_report.written >= m_report.total)
+            settleReport(Report::Kind::Applied);
+        else if (m_stage.counts().unsure == 0) // the parts after it were never sent
+            settleReport(Report::Kind::Lost);
     });
+    connect(&m_check, &StageCheck::provedUnwritten, this, [this] { settleReport(Report::Kind::Lost); });
+    connect(this, &Job::finished, &keys, &KeySpace::applyFinished);
     connect(&m_check, &StageCheck::foundDeleted, this, [this](qint64 changes) {
         m_report.alreadyDeleted += changes;
         m_report.total -= changes;
     });
     connect(&keys.feed(), &LiveFeed::historyReplaced, this, &StageApply::stop);
-    connect(&keys.stage(), &Stage::edited, this, [this] {
+    connect(&stage, &Stage::edited, this, [this] {
         m_mayGoOn = false; // nothing is written that the person has not reviewed
         if (!isSending())
             stop();
@@ -153,7 +160,14 @@ StageApply::~StageApply() = default;
 qsizetype StageApply::parts() const
 {
     const StagedChanges &changes = m_stage.changes();
-    return countParts(changes, limitsOn(m_keys.store().linkSpeed(), changes, m_check.limits()));
+    return countParts(changes, limitsOn(m_keys.store().linkSpeed(), changes, limits()));
+}
+
+StoreFeatures StageApply::limits() const
+{
+    StoreFeatures features = m_keys.store().features();
+    features.requestLimit = std::min(features.requestLimit, m_maxBytes);
+    return features;
 }
 
 qint64 StageApply::progress() const
@@ -211,7 +225,7 @@ WriteReview StageApply::reviewOfParts()
                                   .requestLimit = std::numeric_limits<qint64>::max()};
     m_parts = partsOf(changes, m_manner == Manner::AtOnce
                                    ? unlimited
-                                   : limitsOn(m_keys.store().linkSpeed(), changes, m_check.limits()));
+                                   : limitsOn(m_keys.store().linkSpeed(), changes, limits()));
     quint64 undoes = changes.first()->undoes;
     quint64 previous = 0;
     QSet<quint64> undone;
@@ -220,8 +234,8 @@ WriteReview StageApply::reviewOfParts()
         if (std::exchange(previous, change->undoes) != change->undoes && isUndoOf(m_keys.journal(), previous))
             undone.insert(previous);
     }
-    return {m_keys.store(), m_keys.guard(),
-            RunTag{m_runId, undoes != 0 ? RunTag::Kind::Undo : RunTag::Kind::Staged, undoes},
+    const RunTag::Kind kind = &m_stage == &m_keys.stage() ? RunTag::Kind::Staged : RunTag::Kind::Write;
+    return {m_keys.store(), m_keys.guard(), RunTag{m_runId, undoes != 0 ? RunTag::Kind::Undo : kind, undoes},
             std::make_shared<PartWrites>(m_parts, undone), m_consent};
 }
 
@@ -262,7 +276,7 @@ void StageApply::write(WriteReview review)
         m_keys.store().features().explicitDirectories &&
         std::ranges::any_of(changes, [](const SharedChange &change) { return change->write.isDirectory(); });
     m_run = std::make_unique<PartRun>(std::move(review), m_keys.journal());
-    m_keys.pending().setBeingWritten(changes);
+    m_stage.setBeingWritten(changes);
     m_run->keepGroupsApart();
     if (hasDirectories || m_stage.counts().deletions > 0)
         m_run->keepOrder();
@@ -288,7 +302,8 @@ void StageApply::updateStage()
                 replacements.push_back(std::move(*successor));
             if (m_run->outcomeOf(part) == KeyOutcome::Done) {
                 replacements.emplace_back(change, nullptr);
-                m_keys.pending().updateEditAfterWrite(change->write, m_run->position());
+                if (&m_stage == &m_keys.stage()) // an unsaved edit contains only the change of that stage
+                    m_keys.pending().updateEditAfterWrite(change->write, m_run->position());
                 m_report.written += !change->isNewName();
                 ++takenBack[change->undoes];
             } else if (m_run->outcomeOf(part) == KeyOutcome::Unknown) {
@@ -298,8 +313,8 @@ void StageApply::updateStage()
     }
     for (const auto &[run, entries] : takenBack)
         m_keys.journal().noteTakenBack(run, entries, m_run->position());
-    m_keys.pending().setBeingWritten({});
-    m_keys.pending().updateStaged(std::move(replacements));
+    m_stage.setBeingWritten({});
+    m_stage.update(std::move(replacements));
 }
 
 void StageApply::written()
@@ -318,13 +333,8 @@ void StageApply::written()
     if (run.count(KeyOutcome::Unknown) > 0)
         return end(Report::Kind::Unknown);
     for (quint32 part = 0; m_report.error && part < m_parts.size(); ++part) {
-        if (run.outcomeOf(part) != KeyOutcome::Refused)
-            continue;
-        qint64 bytes = 0;
-        for (const SharedChange &change : m_parts.at(part))
-            bytes += 3 * change->write.key.size() + change->write.value.size();
-        const bool isTooLarge = m_check.learnLimit(*m_report.error, m_parts.at(part).size(), bytes);
-        return end(isTooLarge ? Report::Kind::TooLarge : Report::Kind::Failed);
+        if (run.outcomeOf(part) == KeyOutcome::Refused)
+            return handleRefusal(m_parts.at(part));
     }
     if (run.state() == State::Failed && run.exceptions().empty())
         return end(Report::Kind::Failed);
@@ -334,9 +344,60 @@ void StageApply::written()
     setState(State::Running);
 }
 
+void StageApply::handleRefusal(const StagedChanges &part)
+{
+    const Error error = *m_report.error;
+    if (error.kind == ErrorKind::PermissionDenied && m_mayGoOn)
+        return markDenials(part);
+    const auto hasLease = [](const SharedChange &change) { return change->write.lease.id != 0; };
+    if (error.kind == ErrorKind::NotFound && m_mayGoOn && std::ranges::any_of(part, hasLease)) {
+        m_check.start(StageCheck::Depth::All); // a lease has ended since the check: which one?
+        return setState(State::Running);
+    }
+    if (error.kind != ErrorKind::TooLarge || part.size() < 2)
+        return end(Report::Kind::Failed);
+    if (!error.serverMessage.contains(QLatin1String("too many operations"))) { // the store learns that limit
+        qint64 bytes = 0;
+        for (const SharedChange &change : part)
+            bytes += 3 * change->write.key.size() + change->write.value.size();
+        m_maxBytes = std::min(m_maxBytes, bytes / 2);
+    }
+    end(Report::Kind::TooLarge);
+}
+
+void StageApply::markDenials(const StagedChanges &part)
+{
+    std::vector<Write> writes;
+    writes.reserve(size_t(part.size()));
+    for (const SharedChange &change : part)
+        writes.push_back(change->write);
+    m_findingDenials = m_keys.store().features().transactions
+                           ? findDenials(m_keys.store(), writes)
+                           : answered<std::vector<Denial>>(std::vector(writes.size(), Denial::Key));
+    m_findingDenials.then(this, [this, part](const Result<std::vector<Denial>> &denials) {
+        std::vector<Stage::Replacement> replacements;
+        for (qsizetype i = 0; denials && i < part.size(); ++i) {
+            StagedChange marked = *part[i];
+            if (std::exchange(marked.denial, (*denials)[size_t(i)]) != (*denials)[size_t(i)])
+                replacements.emplace_back(part[i], sharedChange(std::move(marked)));
+        }
+        m_stage.update(std::move(replacements));
+        end(Report::Kind::Failed);
+    });
+}
+
+void StageApply::settleReport(Report::Kind kind)
+{
+    if (isActive() || m_report.kind != Report::Kind::Unknown || m_stage.counts().unsure > 0)
+        return;
+    m_report.kind = kind;
+    emit settled();
+}
+
 void StageApply::end(Report::Kind kind)
 {
     m_granting.cancel();
+    m_findingDenials.cancel();
     m_check.setPaused(false);
     // To free 100,000 changes takes longer than a turn of the event loop may.
     QTimer::singleShot(100, this, [parts = std::exchange(m_parts, {})]() mutable {

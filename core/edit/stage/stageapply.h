@@ -8,16 +8,18 @@
 #include <QList>
 #include <QMap>
 
+#include <limits>
 #include <memory>
 #include <optional>
+#include <vector>
 
 namespace etcdscope {
 
 class WriteRun;
 
-/// Writes the staged changes. It checks all keys first. Then one transaction compares the revision of every
-/// key and writes all changes, or several transactions do if the person has agreed. What is not written stays
-/// staged.
+/// Writes the changes of a Stage: that of the key space, or that of a ChangeSet. It checks all keys first.
+/// Then one transaction compares the revision of every key and writes all changes, or several transactions do
+/// if the person has agreed. What is not written stays staged.
 class StageApply final : public Job
 {
     Q_OBJECT
@@ -36,8 +38,9 @@ public:
             Applied,
             Blocked,      ///< the stage has conflicts or ended leases
             TooLarge,     ///< the server has lower limits; parts() knows them now
-            Failed,       ///< see `error`
+            Failed,       ///< see `error`, and StagedChange::denial
             Unknown,      ///< no answer came; see StagedChange::isUnsure
+            Lost,         ///< was Unknown, and reading has shown that the changes never arrived
             Stopped,      ///< cancelled, or the stage was edited during the check
             OtherHistory, ///< the cluster's data was replaced, so `written` may no longer be true
         };
@@ -51,12 +54,15 @@ public:
         qint64 alreadyDeleted = 0; ///< deletions whose keys were gone; they are not in `total`
     };
 
-    /// `keys` owns this object, so closing a panel cancels nothing.
-    explicit StageApply(KeySpace &keys);
+    /// Both are borrowed. No panel may own this object, so that closing it cancels nothing.
+    StageApply(KeySpace &keys, Stage &stage);
     ~StageApply() override;
 
     /// How many transactions the stage needs. Takes about 5 ms for 100,000 changes.
     [[nodiscard]] qsizetype parts() const;
+    /// The features of the store. Their request limit is lower if the server has refused a transaction for
+    /// its bytes, which is only an estimate.
+    [[nodiscard]] StoreFeatures limits() const;
     [[nodiscard]] StageCheck &check() { return m_check; }
 
     /// Does nothing while the job is active. Otherwise finished() follows once.
@@ -71,27 +77,36 @@ public:
     [[nodiscard]] const Report &report() const { return m_report; } ///< complete at finished()
     [[nodiscard]] quint64 runId() const { return m_runId; }         ///< RunTag::id of the last start()
 
+signals:
+    /// The report was Unknown, and is now Applied or Lost.
+    void settled();
+
 private:
     void checked(const std::optional<Error> &error);
     [[nodiscard]] WriteReview reviewOfParts();
     void grantLeases();
     void write(WriteReview review);
     void written();
+    void handleRefusal(const StagedChanges &part);
+    void markDenials(const StagedChanges &part);
+    void settleReport(Report::Kind kind);
     void updateStage();
     void end(Report::Kind kind);
 
     KeySpace &m_keys;
-    const Stage &m_stage;
+    Stage &m_stage;
     StageCheck m_check;
     Consent m_consent;
     Manner m_manner = Manner::AtOnce;
     Report m_report;
+    qint64 m_maxBytes = std::numeric_limits<qint64>::max(); // of one transaction
     int m_attempts = 0;
     bool m_mayGoOn = false;
     QList<StagedChanges> m_parts;
     QMap<qint64, qint64> m_newLeases; // by their time to live
     quint64 m_runId = 0;
     Call<void> m_granting;
+    Call<std::vector<Denial>> m_findingDenials;
     std::unique_ptr<WriteRun> m_run;
 };
 

@@ -6,7 +6,7 @@
 
 #include <QList>
 
-#include <bit>
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -14,6 +14,7 @@ namespace etcdscope {
 namespace {
 
 constexpr int checkPause = 200;                     // milliseconds
+constexpr int unsurePause = 2'000;                  // milliseconds
 constexpr qsizetype mostCheckedBytes = 1024 * 1024; // of the values that one answer is expected to have
 
 bool isAsStaged(const Write &write, const std::optional<Entry> &now)
@@ -44,6 +45,14 @@ bool isPlainDeletion(const Write &write)
     return write.wanted == Write::Wanted::Gone && write.expected && write.partner.isEmpty();
 }
 
+/// Reading cannot tell what became of a write to a key that somebody else has changed since, or of a new TTL
+/// for a directory, which keeps its revision.
+bool canBeSettled(const StagedChange &change)
+{
+    return change.isUnsure && !change.isOvertaken &&
+           !(change.write.isDirectory() && change.write.wanted == Write::Wanted::Unchanged);
+}
+
 qint64 knownRevision(const StagedChange &change)
 {
     const std::optional<Entry> &known = change.isOvertaken ? change.theirs : change.write.expected;
@@ -52,12 +61,12 @@ qint64 knownRevision(const StagedChange &change)
 
 /// Tables and searches read v2 keys without their TTLs. A change must know that its key expires, or
 /// recreating the key would make it permanent.
-void noteTimesToLive(PendingChanges &pending, const KeyIndex &index)
+void noteTimesToLive(Stage &stage, const KeyIndex &index)
 {
     if (!index.nextExpiry())
         return;
     std::vector<Stage::Replacement> replacements;
-    for (const SharedChange &change : pending.stage().changes()) {
+    for (const SharedChange &change : stage.changes()) {
         const Write &write = change->write;
         const bool mayLackIt =
             write.wanted == Write::Wanted::Value && write.expected && !write.expected->timeToLive;
@@ -70,18 +79,17 @@ void noteTimesToLive(PendingChanges &pending, const KeyIndex &index)
             std::max<qint64>((index.row(*row).expires - steadyNow()) / 1'000, 1);
         replacements.emplace_back(change, sharedChange(std::move(known)));
     }
-    pending.updateStaged(std::move(replacements));
+    stage.update(std::move(replacements));
 }
 
 } // namespace
 
-StageCheck::StageCheck(KeySpace &keys)
+StageCheck::StageCheck(KeySpace &keys, Stage &stage)
     : m_keys(keys)
-    , m_stage(keys.stage())
-    , m_limits(keys.store().features())
+    , m_stage(stage)
 {
     connect(
-        &m_stage, &Stage::edited, this, [this] { noteTimesToLive(m_keys.pending(), m_keys.index()); },
+        &m_stage, &Stage::edited, this, [this] { noteTimesToLive(m_stage, m_keys.index()); },
         Qt::QueuedConnection);
     m_pause.setSingleShot(true);
     m_pause.setInterval(checkPause);
@@ -92,7 +100,9 @@ StageCheck::StageCheck(KeySpace &keys)
             start(*std::exchange(m_next, {}));
     });
     connect(&m_slicer, &Slicer::finished, this, &StageCheck::readKeys);
-    connect(&keys.stage(), &Stage::edited, this, [this] { schedule(Depth::Unindexed); });
+    m_nextRead.setSingleShot(true);
+    connect(&m_nextRead, &QTimer::timeout, this, [this] { schedule(Depth::Changed); });
+    connect(&stage, &Stage::edited, this, [this] { schedule(Depth::Unindexed); });
     connect(&keys.feed(), &LiveFeed::applied, this, [this] { schedule(Depth::Changed); });
     connect(&keys.feed(), &LiveFeed::stateChanged, this, [this] {
         if (m_keys.feed().state() == LiveFeed::State::Live)
@@ -113,6 +123,7 @@ void StageCheck::schedule(Depth depth)
 void StageCheck::setPaused(bool isPaused)
 {
     m_isPaused = isPaused;
+    m_lateWrites = QDeadlineTimer(QDeadlineTimer::Forever);
     m_slicer.cancel();
     m_reading.cancel();
     schedule(Depth::Unindexed);
@@ -122,6 +133,10 @@ void StageCheck::start(Depth depth)
 {
     m_reading.cancel();
     m_depth = depth;
+    m_isAfterLateWrites = m_lateWrites.hasExpired();
+    const StoreFeatures features = m_keys.store().features();
+    m_hasHiddenKeys = features.hiddenKeys;
+    m_batchSize = features.transactionLimit;
     m_doubted.clear();
     m_leases.clear();
     m_found.clear();
@@ -146,7 +161,7 @@ bool StageCheck::isInDoubt(const StagedChange &change) const
         return true;
     const LiveFeed &feed = m_keys.feed();
     const auto ref = m_keys.index().find(write.key);
-    const bool isHidden = m_limits.hiddenKeys && write.key.contains("/_");
+    const bool isHidden = m_hasHiddenKeys && write.key.contains("/_");
     if (feed.state() != LiveFeed::State::Live || write.isDirectory() || isHidden ||
         (!ref && !(feed.isComplete() && feed.ranges().contains(write.key))))
         return m_depth != Depth::Changed;
@@ -159,8 +174,7 @@ void StageCheck::readKeys()
     QList<StagedChanges> batches;
     qsizetype bytes = 0;
     for (const SharedChange &change : std::as_const(m_doubted)) {
-        if (batches.isEmpty() || batches.last().size() >= m_limits.transactionLimit ||
-            bytes > mostCheckedBytes) {
+        if (batches.isEmpty() || batches.last().size() >= m_batchSize || bytes > mostCheckedBytes) {
             batches.emplaceBack();
             bytes = 0;
         }
@@ -200,10 +214,12 @@ void StageCheck::judge(const SharedChange &change, const std::optional<Entry> &n
     if ((change->isUnsure || isPlainDeletion(change->write)) && isWritten(change->write, now))
         m_written.insert(change->write.key);
     const bool isOvertaken = !isAsStaged(change->write, now);
+    const bool isUnwritten = m_isAfterLateWrites && !isOvertaken && canBeSettled(*change);
     if (isOvertaken == change->isOvertaken && (now ? now->modRevision : 0) == knownRevision(*change) &&
-        !m_written.contains(change->write.key))
+        !m_written.contains(change->write.key) && !isUnwritten)
         return;
     StagedChange next = *change;
+    next.isUnsure = next.isUnsure && !isUnwritten;
     next.isOvertaken = isOvertaken;
     if (!now && next.theirs && next.write.expected) { // Recreate needs the expiry that the key had last
         next.write.expected->lease = next.theirs->lease;
@@ -224,25 +240,12 @@ Call<void> StageCheck::readLeases()
     });
 }
 
-bool StageCheck::learnLimit(const Error &error, qint64 steps, qint64 bytes)
-{
-    if (error.kind != ErrorKind::TooLarge || steps < 2)
-        return false;
-    if (error.serverMessage.contains(QLatin1String("too many operations")))
-        m_limits.transactionLimit =
-            std::min(m_limits.transactionLimit, int(std::bit_floor(quint64(steps - 1))));
-    else if (bytes > 0)
-        m_limits.requestLimit = std::min(m_limits.requestLimit, bytes / 2);
-    else
-        return false;
-    return true;
-}
-
 void StageCheck::end(const Result<void> &result)
 {
     if (!result &&
-        learnLimit(result.error(), std::min<qint64>(m_doubted.size(), m_limits.transactionLimit), 0))
+        m_keys.store().features().transactionLimit < m_batchSize) // the store has learned its limit
         return start(m_depth);
+    bool hasUnwritten = false;
     qint64 written = 0;
     qint64 deleted = 0;
     for (auto &[before, after] : m_found) {
@@ -250,18 +253,39 @@ void StageCheck::end(const Result<void> &result)
             m_written.contains(write.key) && (write.partner.isEmpty() || m_written.contains(write.partner)))
             after = nullptr;
         (before->isUnsure ? written : deleted) += !after && !before->isNewName();
+        hasUnwritten = hasUnwritten || (after && before->isUnsure && !after->isUnsure);
         if (!after && before->undoes != 0)
             m_keys.journal().noteTakenBack(before->undoes, 1, {});
     }
     m_doubted.clear();
-    m_keys.pending().updateStaged(std::exchange(m_found, {}));
+    m_stage.update(std::exchange(m_found, {}));
     if (result && m_depth != Depth::Changed)
-        m_keys.pending().setEndedLeases(m_leases);
+        m_stage.setEndedLeases(m_leases);
+    awaitLateWrites(bool(result));
+    if (hasUnwritten)
+        emit provedUnwritten();
     if (written > 0)
         emit provedWritten(written);
     if (deleted > 0)
         emit foundDeleted(deleted);
     emit finished(result ? std::nullopt : std::optional(result.error()));
+}
+
+bool StageCheck::awaitsOutcome() const
+{
+    return m_stage.counts().unsure > 0 &&
+           std::ranges::any_of(m_stage.changes(),
+                               [](const SharedChange &change) { return canBeSettled(*change); });
+}
+
+void StageCheck::awaitLateWrites(bool wasRead)
+{
+    if (!awaitsOutcome())
+        return;
+    if (wasRead && m_lateWrites.isForever())
+        m_lateWrites.setRemainingTime(lateWriteTime);
+    if (wasRead || m_keys.feed().state() == LiveFeed::State::Live) // otherwise the feed says when to read
+        m_nextRead.start(unsurePause);
 }
 
 } // namespace etcdscope

@@ -5,6 +5,7 @@
 #include "core/edit/stage/stage.h"
 #include "core/store/keystore.h"
 
+#include <QDeadlineTimer>
 #include <QObject>
 #include <QSet>
 #include <QTimer>
@@ -18,7 +19,7 @@ class KeySpace;
 
 /// Finds the staged changes whose keys others have changed, and the leases that have ended. It follows the
 /// live keys by itself. A newer revision with the same value is no conflict: the change then expects that
-/// revision.
+/// revision. It also reads the keys of changes with an unknown outcome, until that is known.
 class StageCheck final : public QObject
 {
     Q_OBJECT
@@ -33,26 +34,24 @@ public:
         All,
     };
 
-    /// `keys` owns this object.
-    explicit StageCheck(KeySpace &keys);
+    /// Both are borrowed.
+    StageCheck(KeySpace &keys, Stage &stage);
 
     /// Checks now, in place of a check that is under way. finished() follows.
     void start(Depth depth);
     /// Ends the check that is under way. While paused, only start() begins one.
     void setPaused(bool isPaused);
+    /// Whether a change has an unknown outcome that reading can still settle.
+    [[nodiscard]] bool awaitsOutcome() const;
     /// How many keys the check under way has read.
     [[nodiscard]] qint64 keysRead() const { return m_keysRead; }
-
-    /// The features of the store, with the limits that the server has shown to have. It does not tell them.
-    [[nodiscard]] const StoreFeatures &limits() const { return m_limits; }
-    /// Lowers a limit after the server refused a transaction of this size. Returns false if `error` is no
-    /// such refusal.
-    bool learnLimit(const Error &error, qint64 steps, qint64 bytes);
 
 signals:
     void finished(const std::optional<etcdscope::Error> &error);
     /// Changes whose outcome was unknown turned out to be written, and have left the stage.
     void provedWritten(qint64 changes);
+    /// Changes whose outcome was unknown turned out not to be written, and can no longer arrive.
+    void provedUnwritten();
     /// Deletions have left the stage, because their keys no longer exist.
     void foundDeleted(qint64 changes);
 
@@ -64,11 +63,14 @@ private:
     void judge(const SharedChange &change, const std::optional<Entry> &now);
     [[nodiscard]] Call<void> readLeases();
     void end(const Result<void> &result);
+    void awaitLateWrites(bool wasRead);
 
     KeySpace &m_keys;
-    const Stage &m_stage;
-    StoreFeatures m_limits;
+    Stage &m_stage;
     QTimer m_pause;
+    QTimer m_nextRead; // of the changes with an unknown outcome
+    /// From then on, a write without an answer can no longer arrive. Forever until its key was read once.
+    QDeadlineTimer m_lateWrites{QDeadlineTimer::Forever};
     Slicer m_slicer;
     Call<void> m_reading;
     std::optional<Depth> m_next;
@@ -76,6 +78,9 @@ private:
 
     // Of the check that is under way.
     Depth m_depth = Depth::Changed;
+    bool m_isAfterLateWrites = false;
+    bool m_hasHiddenKeys = false;
+    int m_batchSize = 0;
     StagedChanges m_doubted;
     QSet<qint64> m_leases; // at the end: those that have ended
     std::vector<Stage::Replacement> m_found;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/edit/write.h"
+#include "core/edit/writeoutcome.h"
 
 #include <QByteArrayList>
 #include <QList>
@@ -22,6 +23,7 @@ struct StagedChange
     /// For a key of an index: the rows of a typed table whose edits have changed it. They leave the stage
     /// together.
     QByteArrayList indexedRows = {};
+    Denial denial = Denial::None; ///< why the last attempt to write it was denied; this is not saved
 
     /// Whether this is the half of a renaming that creates the new key. A person sees both halves as one
     /// change.

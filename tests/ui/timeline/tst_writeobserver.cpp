@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/foreachcall.h"
+#include "core/edit/stage/changeset.h"
 #include "core/maintenance/snapshotsave.h"
 #include "core/timeline/sessionobservers.h"
 #include "core/timeline/timeline.h"
@@ -127,7 +128,9 @@ private slots:
         writes.reserve(900);
         for (int i = 0; i < 900; ++i)
             writes.push_back(Write::create("/mine/" + QByteArray::number(i), "value"));
-        own().keys().writer().startAll(writes);
+        ChangeSet changes(own().keys());
+        changes.add(writes);
+        changes.apply().start(StageApply::Manner::InParts);
         for (int i = 0; i < 3; ++i)
             QVERIFY(fill(other(), "/app/jobs/" + QByteArray::number(i) + '/', 100));
         ETCDSCOPE_SOON(!all(Kind::Burst).empty() && all(Kind::Burst)[0].count == 300);

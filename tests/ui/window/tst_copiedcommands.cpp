@@ -2,6 +2,7 @@
 #include "core/cluster/clusterstate.h"
 #include "core/commands/quoting.h"
 #include "core/commands/shellcommand.h"
+#include "core/edit/stage/changeset.h"
 #include "core/maintenance/maintenanceplan.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/ui/window/transferfixture.h"
@@ -109,8 +110,9 @@ private slots:
                     if (operation.mutates)
                         write = operation;
                 });
-        QVERIFY(awaited(keys().writer().outcomeOf(
-            keys().writer().startAll({Write::create("/log/a", "1"), Write::create("/log/b", "2")}))));
+        ChangeSet changes(keys());
+        changes.add({Write::create("/log/a", "1"), Write::create("/log/b", "2")});
+        changes.apply().start(StageApply::Manner::AtOnce);
         QTRY_VERIFY(write);
         asRoot("del --prefix /log/");
         QVERIFY(pasted(commandsOf(session)(*write).value_or(u"false"_s)).startsWith("SUCCESS"));

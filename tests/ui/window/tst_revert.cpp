@@ -231,7 +231,6 @@ private slots:
         if (conflicts.isEmpty() && withEndedLease.isEmpty()) {
             QVERIFY(written.empty() ? bool(w->says("restoreProblem", "nothing to write"))
                                     : w->confirm("restore"));
-            ETCDSCOPE_SOON(keys().writer().writesUnderWay() == 0);
         } else {
             QVERIFY(w->says("restoreConfirm", "Continue in Changes") && w->confirm("restore"));
             keys().apply().start(StageApply::Manner::AtOnce); // its check must find the same conflicts
@@ -302,11 +301,11 @@ private slots:
         QVERIFY(showHistory("/k") && w->click("historyRevert"));
         ETCDSCOPE_SOON(w->part("restoreConfirm") && w->part("restoreConfirm")->isEnabled());
         ctl("put /k 3");
-        QVERIFY(w->confirm("restore") && w->says("keptNote", "Nothing was written"));
+        QVERIFY(w->says("restoreProblem", "Nothing can be written") && w->click("restoreCancel"));
         QCOMPARE(all(), "/k 3");
 
         QVERIFY(selectRevisions({4}) && w->click("historyRevert") && w->confirm("restore"));
-        ETCDSCOPE_SOON(all() == "/k 2" && !w->part("keptNote"));
+        QCOMPARE(all(), "/k 2");
     }
 
     void aCompactedValueIsNamed()

@@ -428,18 +428,18 @@ void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind,
     m_rename->focusFirst();
 }
 
-template<class WritingSheet> void KeyPanel::showWritingSheet(WritingSheet *sheet)
+void KeyPanel::showWritingSheet(ChangeSetSheet *sheet)
 {
     connect(sheet, &Sheet::cancelled, this, &KeyPanel::leaveSheet);
     connect(sheet, &Sheet::cancelled, sheet, &QObject::deleteLater);
-    connect(sheet, &WritingSheet::finished, this, &KeyPanel::leaveSheet);
-    connect(sheet, &WritingSheet::reported, this, [this, sheet](const QString &text, bool isComplete) {
+    connect(sheet, &ChangeSetSheet::finished, this, &KeyPanel::leaveSheet);
+    connect(sheet, &ChangeSetSheet::finished, sheet, &QObject::deleteLater);
+    sheet->reportTo(this, [this](const QString &text, bool isComplete) {
         if (!m_shortfall.isEmpty() && m_kept->text() == m_shortfall) // it would seem to be about this write
             m_kept->dismiss();
         m_shortfall = isComplete ? QString() : text;
         if (!text.isEmpty())
             isComplete ? emit noted(text) : m_kept->showMessage(Severity::Warning, text);
-        sheet->deleteLater();
     });
     show(sheet);
     sheet->setFocus(Qt::OtherFocusReason);

@@ -28,6 +28,7 @@ namespace etcdscope {
 class ActionRegistry;
 class BulkRunView;
 class CommandPlaces;
+class ChangeSetSheet;
 class DeleteSheet;
 class EmptyView;
 class FolderPage;
@@ -158,7 +159,7 @@ private:
     [[nodiscard]] HistoryPage &historyPage();
     void showRestore(const RestoreRequest &request);
     /// Shows a sheet that writes by itself, and destroys it when that is done.
-    template<class WritingSheet> void showWritingSheet(WritingSheet *sheet);
+    void showWritingSheet(ChangeSetSheet *sheet);
     [[nodiscard]] DeleteSheet &deleteSheet();
     void show(QWidget *page);
     /// Says what was typed into a form that the user has left. `resume` shows the form again.
