@@ -2,6 +2,7 @@
 #include "core/edit/writerun.h"
 
 #include "core/base/diagnosticlog.h"
+#include "core/edit/denials.h"
 #include "core/edit/guard/writeguard.h"
 #include "core/edit/renewal.h"
 #include "core/edit/uploadwindow.h"
@@ -51,6 +52,7 @@ struct WriteRun::Flight
 {
     WriteBatch batch;
     Call<TransactionResult> call;
+    Call<std::vector<Denial>> denials;
     qint64 bytes = 0;         // of the writes that were sent
     qint64 bytesInFlight = 0; // of all flights at that moment
 };
@@ -241,7 +243,7 @@ void WriteRun::addWork(quint32 first, quint32 last)
 
 bool WriteRun::fitsOneTransaction() const
 {
-    TransactionRoom room(m_store.features());
+    TransactionRoom room(batchLimits());
     size_t groups = 0;
     for (const Span &span : m_work) {
         for (quint32 group = span.first; group < span.last; ++group) {
@@ -255,7 +257,10 @@ bool WriteRun::fitsOneTransaction() const
 
 StoreFeatures WriteRun::batchLimits() const
 {
-    const StoreFeatures features = m_store.features();
+    StoreFeatures features = m_store.features();
+    // A limit that the store has learned since the review must not split the writes. The server refuses them.
+    if (m_persistence == Persistence::AllOrNothing)
+        features.transactionLimit = StoreFeatures().transactionLimit;
     return m_window ? TransactionRoom::narrowed(features, m_window->transactionBytes()) : features;
 }
 
@@ -325,6 +330,14 @@ void WriteRun::answered(Flight *flight, const Result<TransactionResult> &result)
         settle(flight);
         return;
     }
+    if (!result && result.error().kind == ErrorKind::PermissionDenied && m_store.features().transactions) {
+        const std::vector<WriteBatch::Item> &items = flight->batch.items;
+        const bool mayBeLease = m_persistence == Persistence::UntilDone && items.size() == 1 &&
+                                items.front().writes.back().lease.id != 0 &&
+                                m_exceptions.size() < mostExceptions;
+        if (m_persistence == Persistence::AllOrNothing || mayBeLease)
+            return findDeniedGroups(flight, result.error());
+    }
     if (!result) {
         refused(flight, result.error());
         return;
@@ -372,12 +385,46 @@ void WriteRun::refused(Flight *flight, const Error &error)
         batch.items.erase(middle, batch.items.end());
         m_again.push_front(std::move(second));
         m_again.push_front(std::move(batch));
+        if (std::exchange(m_persistence, Persistence::UntilDone) == Persistence::AllOrNothing)
+            fail(error); // the user has confirmed one transaction
     } else {
         setOutcome(batch.items.front().group, Outcome::Refused, error);
         if (count(Outcome::Done) == 0 && ++m_refusals >= mostRefusals)
             fail(error);
     }
     pump();
+}
+
+/// The server has denied the batch as a whole. This names the groups that are the cause.
+void WriteRun::findDeniedGroups(Flight *flight, const Error &error)
+{
+    std::vector<Write> writes;
+    for (const WriteBatch::Item &item : flight->batch.items)
+        writes.insert(writes.end(), item.writes.begin(), item.writes.end());
+    flight->denials = findDenials(m_store, writes);
+    flight->denials.then(this, [this, flight, error](const Result<std::vector<Denial>> &denials) {
+        if (!denials || std::ranges::count(*denials, Denial::None) == std::ssize(*denials))
+            return refused(flight, error);
+        WriteBatch batch = land(flight);
+        WriteBatch allowed = batch.next();
+        const Denial *next = denials->data();
+        for (WriteBatch::Item &item : batch.items) {
+            const std::span ofGroup(next, item.writes.size());
+            next += ofGroup.size();
+            if (std::ranges::count(ofGroup, Denial::None) == std::ssize(ofGroup)) {
+                allowed.items.push_back(std::move(item));
+                continue;
+            }
+            const size_t named = m_exceptions.size();
+            setOutcome(item.group, Outcome::Refused, error);
+            if (m_exceptions.size() > named)
+                m_exceptions.back().isLeaseDenied = std::ranges::count(ofGroup, Denial::Key) == 0;
+        }
+        if (allowed.items.empty())
+            return pump();
+        m_again.push_back(std::move(allowed));
+        rest(State::Stopped);
+    });
 }
 
 WriteBatch WriteRun::land(Flight *flight)
@@ -451,7 +498,9 @@ void WriteRun::conclude(Flight *flight, const TransactionResult &read)
             at = wroteAt.isValid() ? wroteAt : at;
             done(item.group, item.writes, wroteAt, true);
         } else {
-            isConflict = true;
+            const bool isAlreadyDeleted = outcome == Outcome::Gone && item.writes.size() == 1 &&
+                                          item.writes.front().wanted == Write::Wanted::Gone;
+            isConflict = isConflict || !isAlreadyDeleted;
             setOutcome(item.group, outcome, outcome == Outcome::Unknown ? batch.loss : std::nullopt,
                        &now.front());
         }

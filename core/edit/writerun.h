@@ -37,8 +37,10 @@ struct WriteBatch;
 /// feed has confirmed the history; only a single save does not wait for that. A run that has given up reads
 /// its keys with an unknown outcome by itself once the feed is live, and writes nothing then.
 ///
-/// With AllOrNothing, the run is also Stopped when a key was not as expected. It is Finished when every group
-/// has its outcome. KeyWriter, BulkRunner and larger jobs own the runs; only a BulkRun is in the JobList.
+/// With AllOrNothing, the run is also Stopped when a key was not as expected or was denied, and Failed if the
+/// server finds the transaction too large. resume() then writes the other groups, or writes in several
+/// transactions. The run is Finished when every group has its outcome. KeyWriter, BulkRunner and larger jobs
+/// own the runs; only a BulkRun is in the JobList.
 class WriteRun : public Job
 {
     Q_OBJECT
@@ -49,7 +51,8 @@ public:
     enum class Persistence {
         /// It reports the failure and does not send the write again, because a person can decide what to do.
         Once,
-        /// It sends the write again after a fault that may pass, and stops at the first conflict.
+        /// For writes that fit into one transaction. It sends them again after a fault that may pass, and
+        /// writes none of them after a conflict.
         AllOrNothing,
         /// It sends the write again after a fault that may pass, and skips groups with a conflict.
         UntilDone,
@@ -65,6 +68,7 @@ public:
         Outcome outcome;
         std::optional<Error> error;  ///< for Refused and Unknown
         std::optional<Entry> theirs; ///< the key as it was read afterwards; only with Persistence::Once
+        bool isLeaseDenied = false;  ///< for Refused: see Denial::Lease
     };
     static constexpr size_t mostExceptions = 1'000; ///< in exceptions(); count() has no such limit
 
@@ -179,6 +183,7 @@ private:
     void launch(WriteBatch batch);
     void answered(Flight *flight, const Result<TransactionResult> &result);
     void refused(Flight *flight, const Error &error);
+    void findDeniedGroups(Flight *flight, const Error &error);
     void settle(Flight *flight);
     void settled(Flight *flight, const Result<TransactionResult> &result);
     void conclude(Flight *flight, const TransactionResult &read);
@@ -190,7 +195,7 @@ private:
     LiveFeed *m_feed = nullptr; // null unless the run requires the same history
     const WriteReview m_review;
     const std::shared_ptr<const Writes> m_writes;
-    const Persistence m_persistence;
+    Persistence m_persistence;
     const RunTag m_tag;
     std::vector<quint8> m_outcomes;
     std::array<qint64, outcomeCount> m_counts{};

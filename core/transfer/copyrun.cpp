@@ -10,6 +10,7 @@
 #include "core/edit/guard/writecheck.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/uploadwindow.h"
+#include "core/edit/writebatch.h"
 #include "core/history/journalvalues.h"
 #include "core/preferences/preferences.h"
 #include "core/query/query.h"
@@ -22,6 +23,7 @@
 #include <QFileInfo>
 #include <QSet>
 
+#include <array>
 #include <set>
 #include <utility>
 
@@ -48,6 +50,7 @@ CopyRun::CopyRun(CopyJob job, KeySpace &to, Consent consent)
     , m_isLeftOver(m_job.run != 0)
     , m_isConfirmed(!m_isLeftOver)
     , m_mayFindOwnWrites(m_job.run != 0)
+    , m_isAllOrNothing(!m_isLeftOver && to.store().features().transactions)
 {
     if (m_job.run == 0)
         m_job.run = to.journal().newRun().id;
@@ -157,6 +160,8 @@ void CopyRun::resume()
 {
     if (isActive() || state() == State::Finished || !canResume())
         return;
+    if (std::exchange(m_obstacle, std::nullopt))
+        m_isAllOrNothing = false; // the user has chosen to write the other keys
     setState(State::Running);
     m_hasRested = true;
     if (unknown() > 0 || (m_writes && m_writes->isActive()))
@@ -239,7 +244,8 @@ void CopyRun::take(std::vector<KeyPair> &pairs)
 {
     if (m_pairing->startedAt() < m_job.previewedAt)
         return forgetHistory();
-    m_afterPart = m_job;
+    if (m_held.empty())
+        m_afterPart = m_job;
     m_afterPart.passed = std::max(m_job.passed, m_pairing->passed());
     m_step = recoverJournal(pairs);
     std::erase_if(pairs, [this](const KeyPair &pair) { return !takesOrCounts(pair); });
@@ -250,9 +256,32 @@ void CopyRun::take(std::vector<KeyPair> &pairs)
             rest(State::Failed, {TransferFailure::Cause::Destination, read.error()});
         else if (!m_isConfirmed && !taken->empty())
             rest(State::Failed, {TransferFailure::Cause::Unconfirmed});
+        else if (holdsBack(*taken))
+            readNext();
         else
             prepareWrites(taken);
     });
+}
+
+/// Returns true if `pairs` wait for the next part. Otherwise it adds those that have waited to them.
+bool CopyRun::holdsBack(std::vector<KeyPair> &pairs)
+{
+    pairs.insert(pairs.begin(), std::move_iterator(m_held.begin()), std::move_iterator(m_held.end()));
+    m_held.clear();
+    TransactionRoom room(m_to.store().features());
+    m_isAllOrNothing = m_isAllOrNothing && std::ranges::all_of(pairs, [&](const KeyPair &pair) {
+                           return room.add(std::array{m_job.choices.writeOf(pair)});
+                       });
+    if (m_isAllOrNothing && m_afterPart.passed < m_job.total)
+        m_held.swap(pairs);
+    return !m_held.empty();
+}
+
+void CopyRun::leaveAlone(const KeyPair &pair)
+{
+    ++m_afterPart.leftAlone;
+    if (m_firstLeftAlone.isEmpty())
+        m_firstLeftAlone = pair.name;
 }
 
 /// Returns whether the key is to be written. Otherwise counts it, if the outcome has to mention it.
@@ -275,7 +304,8 @@ bool CopyRun::takesOrCounts(const KeyPair &pair)
     // A check by hand was for the value of the preview, and not for a later one.
     const bool isTaken =
         isJournalled || pair.wasPassed ? isUndone : m_job.choices.takes(pair.standing, pair.sort);
-    m_afterPart.leftAlone += isTaken ? 0 : 1;
+    if (!isTaken)
+        leaveAlone(pair);
     return isTaken;
 }
 
@@ -344,6 +374,10 @@ void CopyRun::prepareWrites(const std::shared_ptr<std::vector<KeyPair>> &taken)
     m_step.then(this, [this, taken, fail](const Result<void> &read) {
         if (!read && read.error().kind != ErrorKind::Compacted) // then the keys count as new
             return fail(read.error());
+        if (m_isAllOrNothing && m_afterPart.leftAlone > 0 && !taken->empty()) {
+            m_obstacle = {.key = m_firstLeftAlone, .outcome = KeyOutcome::Changed, .error = {}, .theirs = {}};
+            return rest(State::Stopped);
+        }
         const WriteReview review = reviewOf(*taken);
         m_step =
             afterCheck<void>(review.checkAndConfirm(), this, [this, taken] { return grantLeases(*taken); });
@@ -363,12 +397,15 @@ Call<void> CopyRun::leaveOutDeleted(const std::shared_ptr<std::vector<KeyPair>> 
             names.push_back(pair.name);
     }
     std::ranges::sort(names);
-    return withoutValue(readKeys(m_to.store(), names, m_job.previewedAt),
-                        [this, pairs](const std::vector<Entry> &then) {
-                            m_afterPart.leftAlone += qint64(std::erase_if(*pairs, [&](const KeyPair &pair) {
-                                return std::ranges::binary_search(then, pair.name, {}, &Entry::key);
-                            }));
-                        });
+    return withoutValue(
+        readKeys(m_to.store(), names, m_job.previewedAt), [this, pairs](const std::vector<Entry> &then) {
+            std::erase_if(*pairs, [&](const KeyPair &pair) {
+                const bool isDeleted = std::ranges::binary_search(then, pair.name, {}, &Entry::key);
+                if (isDeleted)
+                    leaveAlone(pair);
+                return isDeleted;
+            });
+        });
 }
 
 /// Keys that share a lease in the source share one here. A long copy grants another when half of its time is
@@ -425,11 +462,13 @@ void CopyRun::write(WriteReview review, const std::vector<KeyPair> &pairs)
                 if (std::exchange(time, TimeToLive::none()).seconds > 0)
                     lease = LeaseChoice::attach(granted[group]);
             });
-    m_writes =
-        std::make_unique<WriteRun>(std::move(review), m_to.journal(), WriteRun::Persistence::UntilDone);
+    const bool isWhole = m_isAllOrNothing && pairs.size() > 1;
+    m_writes = std::make_unique<WriteRun>(std::move(review), m_to.journal(),
+                                          isWhole ? WriteRun::Persistence::AllOrNothing
+                                                  : WriteRun::Persistence::UntilDone);
     connect(m_writes.get(), &Job::finished, this, &CopyRun::takeOutcomes, Qt::QueuedConnection);
     // A copy that is a single part stays one transaction if it fits.
-    const bool hasSeveralParts = m_job.passed > 0 || m_afterPart.passed < m_job.total;
+    const bool hasSeveralParts = !m_isAllOrNothing && (m_job.passed > 0 || m_afterPart.passed < m_job.total);
     if (const LinkSpeed link = m_to.store().linkSpeed(); link.isRemote && hasSeveralParts && !m_window)
         m_window = std::make_shared<UploadWindow>(link);
     m_writes->shareWindow(m_window);
@@ -490,6 +529,15 @@ void CopyRun::takeOutcomes()
     const bool hasOnlySettled = state() == State::Running && m_writes->state() == State::Stopped;
     if (m_hasRested && unknown() == 0 && (hasOnlySettled || m_writes->count(KeyOutcome::Refused) > 0))
         return repeatPart();
+    if (m_writes->state() != State::Finished && m_isAllOrNothing && written() == 0 && unknown() == 0) {
+        const std::optional<Error> &error = m_writes->error();
+        if (!m_writes->exceptions().empty())
+            m_obstacle = m_writes->exceptions().front();
+        else if (error && error->kind == ErrorKind::TooLarge)
+            m_obstacle = {.key = {}, .outcome = KeyOutcome::Refused, .error = error, .theirs = {}};
+        if (m_obstacle)
+            return rest(State::Stopped);
+    }
     if (m_writes->state() != State::Finished) {
         return m_writes->state() == State::Stopped
                    ? rest(State::Stopped)
@@ -524,6 +572,7 @@ void CopyRun::rest(State state, TransferFailure failure)
 {
     m_step.cancel();
     m_pairing.reset();
+    m_held.clear();
     m_failure = std::move(failure);
     if (m_isOfAnotherHistory && state != State::Finished) {
         m_failure = {TransferFailure::Cause::OtherHistory};

@@ -22,6 +22,9 @@ class FileClaim;
 /// Writes a copy, a part of the source at a time. Each key is read in the destination just before, and is
 /// written under a comparison with that. All writes are one run of the journal, so they are undone as one.
 ///
+/// While all its writes may still fit into one transaction, the run holds them back. If they do fit, it
+/// writes all of them or none: it stops at an obstacle(), and resume() then writes the other keys.
+///
 /// Where the destination keeps its work on disk, the job lies beside that until it is finished or discarded.
 /// So a copy goes on after the program was killed. Writes that the journal has lost are then added to it
 /// again, with their values at the revision of the preview.
@@ -59,7 +62,10 @@ public:
     /// not active.
     void discard();
 
-    [[nodiscard]] qint64 progress() const override { return m_job.passed; }
+    [[nodiscard]] qint64 progress() const override
+    {
+        return m_held.empty() ? m_job.passed : m_afterPart.passed;
+    }
     [[nodiscard]] qint64 total() const override { return m_job.total; }
     [[nodiscard]] const QObject *source() const override;
     [[nodiscard]] bool needsSession() const override
@@ -78,6 +84,9 @@ public:
     [[nodiscard]] qint64 unknown() const;
     /// The first key that the destination has refused in this session, with its error.
     [[nodiscard]] const std::optional<WriteRun::Exception> &firstRefusal() const { return m_refusal; }
+    /// The first key that has kept a copy of one transaction from writing anything. It has no key if the
+    /// server has found the transaction too large.
+    [[nodiscard]] const std::optional<WriteRun::Exception> &obstacle() const { return m_obstacle; }
 
 private:
     struct NewLease
@@ -93,6 +102,8 @@ private:
     void readNext();
     void startRecount(const JournalRun &run);
     void take(std::vector<KeyPair> &pairs);
+    [[nodiscard]] bool holdsBack(std::vector<KeyPair> &pairs);
+    void leaveAlone(const KeyPair &pair);
     [[nodiscard]] bool takesOrCounts(const KeyPair &pair);
     void countAsWritten(const KeyPair &pair);
     [[nodiscard]] bool confirmsHistory() const;
@@ -123,6 +134,9 @@ private:
     std::vector<std::pair<QByteArray, CopiedKeys::Version>> m_originals; // of m_writes, if m_copied is set
     std::map<LeaseName, NewLease> m_leases;
     std::optional<WriteRun::Exception> m_refusal;
+    std::optional<WriteRun::Exception> m_obstacle;
+    std::vector<KeyPair> m_held; // of earlier parts
+    QByteArray m_firstLeftAlone;
     TransferFailure m_failure;
     QElapsedTimer m_kept;
     Call<void> m_step;
@@ -130,6 +144,7 @@ private:
     const bool m_isLeftOver;
     bool m_isConfirmed;      // the destination has the history of the preview
     bool m_mayFindOwnWrites; // an earlier attempt has written keys that the job does not count
+    bool m_isAllOrNothing;
     bool m_isOfAnotherHistory = false;
     bool m_hasRested = false; // m_writes has, so its leases may have ended
     bool m_isKeeping = false;

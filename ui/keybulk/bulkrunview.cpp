@@ -181,7 +181,11 @@ void BulkRunView::showExceptions()
             rows.append({.text = printable(exception.key),
                          .gutter = QStringLiteral("!"),
                          .kind = outcome == Outcome::Refused ? RowKind::Removed : RowKind::Conflict});
-            if (exception.error)
+            if (exception.isLeaseDenied)
+                rows.append({.text = QStringLiteral("  ") + tr("This user may not use its lease. To write it "
+                                                               "without, choose Stage in the preview."),
+                             .gutter = {}});
+            else if (exception.error)
                 rows.append({.text = QStringLiteral("  ") + errorSentence(*exception.error), .gutter = {}});
             ++named;
         }

@@ -32,7 +32,7 @@ QString leftAlone(const BulkRun &run)
     add(Outcome::Changed, BulkText::tr("%1 skipped (changed since the preview)"));
     add(Outcome::Gone, BulkText::tr("%1 already deleted or expired"));
     add(Outcome::Occupied, BulkText::tr("%1 skipped (new name already exists)"));
-    add(Outcome::Refused, BulkText::tr("%1 rejected by the cluster"));
+    add(Outcome::Refused, BulkText::tr("%1 refused"));
     add(Outcome::Unknown, BulkText::tr("%1 unconfirmed (no response)"));
     add(Outcome::Pending, BulkText::tr("%1 not done yet"));
     if (run.createdMeanwhile() > 0)
@@ -202,6 +202,10 @@ QString runText(const BulkRun &run)
             return run.count(Outcome::Done) == 0
                        ? why
                        : BulkText::tr("The remaining writes were canceled. %1").arg(sum);
+        if (run.error() && run.error()->kind == ErrorKind::TooLarge && run.count(Outcome::Done) == 0 &&
+            run.count(Outcome::Refused) == 0)
+            return BulkText::tr("Nothing was written, because the transaction is too large for this server. "
+                                "Continue to write in batches. Other clients may then see a partial result.");
         return BulkText::tr("Not finished. %1 %2").arg(why, sum);
     case State::Finished:
         if (run.count(Outcome::Done) == 0 && run.kind() != BulkKind::Delete && !rest.isEmpty())
@@ -221,7 +225,7 @@ QString reasonText(BulkRun::Outcome outcome)
     case Outcome::Occupied:
         return BulkText::tr("Skipped, new name already exists:");
     case Outcome::Refused:
-        return BulkText::tr("Rejected by the cluster:");
+        return BulkText::tr("Refused:");
     case Outcome::Pending:
     case Outcome::Unknown:
     case Outcome::Done:

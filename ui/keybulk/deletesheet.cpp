@@ -12,6 +12,7 @@
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/query/querysentences.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/flatstyle.h"
@@ -146,6 +147,9 @@ void DeleteSheet::showKeyFacts(const std::optional<Entry> &entry)
                     .arg(positionText(m_keys.store().features(), entry->modRevision),
                          formatSize(entry->value.size()))
               : unreadText()};
+    if (const std::optional<KeyRanges> writable = target().writableKeys();
+        writable && !writable->contains(key))
+        facts += PendingText::denialSentence(key, Denial::Key);
     const SharedChange change = m_keys.stage().find(key);
     const bool hasStagedEdit = change && change->write.isTyped && !change->isNewName();
     if (m_keys.drafts().contains(key) || hasStagedEdit)
@@ -291,14 +295,20 @@ void DeleteSheet::showPlan()
         return;
     }
     const auto plan = m_preview->plan();
-    QList<TextRow> rows;
-    for (quint32 i = 0; i < std::min<quint32>(plan->size(), sampleSize); ++i)
+    m_terms = {.allOrNothing =
+                   plan->size() > 1 && BulkDelete::fitsOneTransaction(plan, m_keys.store().features())};
+    QList<TextRow> rows = findForbiddenKeys();
+    const quint32 sampled = std::min<quint32>(plan->size(), sampleSize);
+    for (quint32 i = 0; i < sampled; ++i) {
+        if (!m_terms.writable || m_terms.writable->contains(plan->key(i)))
+            rows.append(
+                {.text = printable(plan->key(i)), .gutter = QStringLiteral("−"), .kind = RowKind::Removed});
+    }
+    const qint64 unlisted = plan->size() - (m_terms.writable ? m_forbidden : 0) -
+                            std::ranges::count(rows, RowKind::Removed, &TextRow::kind);
+    if (unlisted > 0)
         rows.append(
-            {.text = printable(plan->key(i)), .gutter = QStringLiteral("−"), .kind = RowKind::Removed});
-    if (plan->size() > sampleSize)
-        rows.append({.text = tr("… and %1 more").arg(keysText(plan->size() - sampleSize)),
-                     .gutter = {},
-                     .kind = RowKind::Heading});
+            {.text = tr("… and %1 more").arg(keysText(unlisted)), .gutter = {}, .kind = RowKind::Heading});
     if (plan->size() > sampleSize && m_boundary->text().isEmpty()) { // otherwise the list shows it
         m_boundary->setText(boundaryText(m_selection));
         m_boundary->setVisible(!m_boundary->text().isEmpty());
@@ -309,7 +319,7 @@ void DeleteSheet::showPlan()
     m_undoNote->checkValues(plan->hasValues() ? plan->size() : 0,
                             [plan](quint32 i) { return plan->entry(i); });
     m_whole->setVisible(!m_keys.store().features().transactions && plan->directories() > 0 &&
-                        !plan->isFiltered());
+                        !plan->isFiltered() && !m_terms.writable);
     m_confirmation->ask(plan->size(),
                         m_selection.only.isDirectory() ? printable(m_selection.only.bytes) : QString());
     if (const QString other = otherRunText(m_runner); !other.isEmpty())
@@ -317,6 +327,33 @@ void DeleteSheet::showPlan()
     else
         m_message->dismiss();
     checkRemoval();
+}
+
+/// Returns the rows that name the keys that the user may not write. These keys are skipped, unless there are
+/// no others: then the cluster decides, because the user's roles may have changed.
+QList<TextRow> DeleteSheet::findForbiddenKeys()
+{
+    const BulkPlan &plan = *m_preview->plan();
+    const std::optional<KeyRanges> writable = target().writableKeys();
+    QList<TextRow> rows{{.text = tr("Skipped, because this user may not write them:"),
+                         .gutter = {},
+                         .kind = RowKind::Heading}};
+    m_forbidden = 0;
+    for (const auto &[first, last] : BulkDelete::keysOutside(plan, writable.value_or(KeyRange::all()))) {
+        m_forbidden += last - first;
+        for (quint32 i = first; i < last && rows.size() <= sampleSize; ++i)
+            rows.append(
+                {.text = printable(plan.key(i)), .gutter = QStringLiteral("!"), .kind = RowKind::Conflict});
+    }
+    if (m_forbidden == 0 || m_forbidden == plan.size())
+        return {};
+    m_terms.writable = writable;
+    if (m_forbidden > sampleSize)
+        rows.append({.text = tr("… and %1 more").arg(keysText(m_forbidden - sampleSize)),
+                     .gutter = {},
+                     .kind = RowKind::Heading});
+    rows.append({.text = tr("Deleted:"), .gutter = {}, .kind = RowKind::Heading});
+    return rows;
 }
 
 void DeleteSheet::checkRemoval()
@@ -345,10 +382,15 @@ QString DeleteSheet::factsText() const
         return (facts
                 << (plan->isFiltered() ? tr("No key matches at %1.") : tr("No keys are left at %1.")).arg(at))
             .join(QLatin1Char('\n'));
+    if (m_forbidden > 0)
+        facts += tr("This user may not write %Ln of the keys.", nullptr, int(m_forbidden));
     if (m_whole->isChecked())
         facts += tr("Everything in the directories is deleted, even if it changed after %1. This includes "
                     "hidden keys (names starting with “_”), which cannot be restored.")
                      .arg(at);
+    else if (m_terms.allOrNothing)
+        facts +=
+            tr("Will be applied in one transaction. If a key changes in the meantime, nothing is deleted.");
     else if (plan->size() > 1)
         facts += tr("Keys that change in the meantime are skipped.");
     if (plan->hasUnknownLeases())
@@ -367,8 +409,10 @@ QString DeleteSheet::factsText() const
         if (plan->directories() > 0)
             facts += tr("Directories are deleted last. A directory with hidden keys (names starting with "
                         "“_”) or new keys is kept.");
-    } else if (plan->size() > (plan->isFiltered() ? 1 : BulkDelete::mostInRange)) {
-        facts += tr("Keys are deleted in batches. Other clients may see a partial result.");
+    } else if (plan->size() > 1 && !m_terms.allOrNothing) {
+        facts += plan->isFiltered() || plan->size() > BulkDelete::mostInRange
+                     ? tr("Keys are deleted in batches. Other clients may see a partial result.")
+                     : tr("Keys may be deleted in batches. Other clients may then see a partial result.");
     }
     return facts.join(QLatin1Char('\n'));
 }
@@ -387,8 +431,10 @@ void DeleteSheet::nameButton()
     m_stage->setEnabled(m_single ? m_single->entry.has_value()
                                  : isReady && m_preview->fitsJournal() && m_preview->plan()->size() > 0);
     confirmButton().setText(hasProblems() ? tr("Delete Anyway")
-                            : isReady     ? tr("Delete %1").arg(planButtonText(*m_preview->plan()))
-                                          : tr("Delete"));
+                            : isReady && m_terms.writable
+                                ? tr("Delete %1").arg(keysButtonText(m_preview->plan()->size() - m_forbidden))
+                            : isReady ? tr("Delete %1").arg(planButtonText(*m_preview->plan()))
+                                      : tr("Delete"));
     check();
 }
 
@@ -425,7 +471,7 @@ void DeleteSheet::confirm()
     }
     const auto plan = m_preview->plan();
     m_preview.reset();
-    m_runner.remove(plan, m_whole->isChecked(), consent());
+    m_runner.remove(plan, m_whole->isChecked(), consent(), m_terms);
     emit started();
 }
 

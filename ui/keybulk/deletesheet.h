@@ -21,6 +21,7 @@ class ConfirmationField;
 class MessageBar;
 class RowTextView;
 class UndoNote;
+struct TextRow;
 
 /// Asks whether to delete keys. present() previews a bulk operation: how many keys, the first of them, what
 /// is not touched, and whether it can be undone. Above a hundred keys and on production, the user must type a
@@ -76,6 +77,7 @@ private:
     void showPlan();
     void checkRemoval();
     void nameButton();
+    [[nodiscard]] QList<TextRow> findForbiddenKeys();
     [[nodiscard]] QString factsText() const;
     [[nodiscard]] bool isUnread() const;
 
@@ -85,6 +87,8 @@ private:
     Query m_query;
     QueryTally m_tally; // of m_preview
     std::unique_ptr<BulkPreview> m_preview;
+    DeleteTerms m_terms;               // of m_preview, once it is ready
+    qint64 m_forbidden = 0;            // keys of the plan that the user may not write
     std::optional<SingleKey> m_single; // after presentKey(); there is no preview then
     Call<ReadResult> m_readingKey;
     MessageBar *m_message;

@@ -341,6 +341,11 @@ void RenameSheet::showSample()
 {
     QList<TextRow> rows;
     const auto plan = m_preview ? m_preview->plan() : nullptr;
+    const std::optional<KeyRanges> writable = target().writableKeys();
+    const auto isForbidden = [&](quint32 key) {
+        return (m_kind == BulkKind::Rename && !writable->contains(plan->key(key))) ||
+               (m_mapping && !writable->contains(m_mapping->nameFor(*plan, key)));
+    };
     const auto row = [&](quint32 key, RowKind kind, const QString &gutter) {
         rows.append({.text = printable(plan->key(key)), .gutter = {}, .kind = RowKind::Plain});
         if (m_mapping)
@@ -359,8 +364,19 @@ void RenameSheet::showSample()
         for (size_t i = 0; i < std::min<size_t>(occupied.size(), sampleSize); ++i)
             row(occupied[i], RowKind::Conflict, QStringLiteral("!"));
         more(qint64(occupied.size()) - sampleSize);
-        rows.append({.text = tr("All keys:"), .gutter = {}, .kind = RowKind::Heading});
     }
+    constexpr quint32 maxChecked = 1'000; // this runs at each keystroke
+    for (quint32 i = 0, listed = 0;
+         plan && writable && i < std::min(plan->size(), maxChecked) && listed < sampleSize; ++i) {
+        if (!isForbidden(i))
+            continue;
+        if (listed++ == 0)
+            rows.append(
+                {.text = tr("This user may not write these:"), .gutter = {}, .kind = RowKind::Heading});
+        row(i, RowKind::Conflict, QStringLiteral("!"));
+    }
+    if (!rows.isEmpty())
+        rows.append({.text = tr("All keys:"), .gutter = {}, .kind = RowKind::Heading});
     for (quint32 i = 0; plan && i < std::min<quint32>(plan->size(), sampleSize); ++i)
         row(i, RowKind::Added, QStringLiteral("+"));
     if (plan)
@@ -399,6 +415,9 @@ void RenameSheet::showFacts()
         const QString at = positionText(m_store.features(), plan->position().value);
         if (plan->size() == 0)
             facts += tr("No keys are left at %1.").arg(at);
+        else if (plan->size() > 1 && m_lookedUp && m_targets->steps() == 1)
+            facts += tr(
+                "If a key changes in the meantime, nothing is written. Existing keys are never overwritten.");
         else if (plan->size() > 1)
             facts += tr("Keys that change in the meantime are skipped. Existing keys are never overwritten.");
         if (!m_preview->fitsJournal()) {

@@ -7,6 +7,7 @@
 #include "ui/review/differenceview.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/query/querysentences.h"
 #include "ui/transfer/copymodel.h"
 #include "ui/transfer/dropdown.h"
@@ -567,6 +568,18 @@ bool CopyPage::needsQuestion() const
            m_problems->interrupts() || !target.refusal().isEmpty() || target.asksToType(m_totals.taken());
 }
 
+static QString forbiddenKeysSentence(const Survey &survey, const CopyChoices &choices,
+                                     const WriteTarget &target)
+{
+    const std::optional<KeyRanges> writable = target.writableKeys();
+    QByteArrayList forbidden;
+    for (const SharedPair &pair : writable ? survey.rows() : QList<SharedPair>()) {
+        if (!writable->contains(pair->name) && choices.takes(*pair))
+            forbidden += pair->name;
+    }
+    return PendingText::withKeys(CopyPage::tr("Not writable for this user: %1."), forbidden);
+}
+
 void CopyPage::ask()
 {
     WriteTarget &target = *m_destination->place()->target;
@@ -584,7 +597,14 @@ void CopyPage::ask()
     if (const QString skipped = querySkippedSentence(survey()->tally()); !skipped.isEmpty())
         sourceText += u' ' + skipped;
     QString text = sourceText + u'\n' + effect();
-    if (m_totals.taken() > 1)
+    // An overwrite may compare the value beside the revision. The journal's size is an upper bound of the
+    // bytes.
+    const StoreFeatures limits = m_destination->keys()->store().features();
+    const bool fits = m_totals.taken() + overwritten <= limits.transactionLimit &&
+                      2 * survey()->journalBytes() < limits.requestLimit;
+    if (m_totals.taken() > 1 && fits)
+        text += u'\n' + tr("Will be applied in one transaction.");
+    else if (m_totals.taken() > 1)
         text += u'\n' + (m_destination->keys()->workPath().isEmpty() || hasPastedText()
                              ? tr("This may take several transactions. You can stop, resume and undo it "
                                   "until this tab is closed.")
@@ -594,7 +614,8 @@ void CopyPage::ask()
         .danger = overwritten > WriteTarget::mostWithoutTyping
                       ? tr("This overwrites more than %1.").arg(keysText(WriteTarget::mostWithoutTyping))
                       : QString(),
-        .warning = warnings()};
+        .warning =
+            QString(forbiddenKeysSentence(*survey(), m_choices, target) + u'\n' + warnings()).trimmed()};
     auto *const sheet = new EffectSheet(target, QStringLiteral("copying"), Sheet::Kind::Question);
     const bool isImport = !m_source->place();
     sheet->setWords(question(), isImport ? tr("Import") : tr("Copy"), overwritten > 0);

@@ -6,6 +6,7 @@
 #include "ui/text/format.h"
 #include "ui/text/importfaulttext.h"
 #include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/storetext.h"
 #include "ui/transfer/importtext.h"
 
@@ -269,12 +270,22 @@ QString TransferText::outcome(const CopyRun &run)
         sentences +=
             tr("The copy from %1 is not finished.")
                 .arg(job.source.file.isEmpty() ? job.sourceName : QFileInfo(job.source.file).fileName());
-        if (run.isCountValid())
+        if (run.obstacle())
+            sentences += tr("Nothing was written.");
+        else if (run.isCountValid())
             sentences += run.knowsAllWrites() ? tr("%Ln key(s) written so far.", nullptr, written)
                                               : tr("At least %Ln key(s) written so far.", nullptr, written);
     }
     if (run.state() == CopyRun::State::Failed)
         sentences += failure(run.failure());
+    if (const auto &obstacle = run.obstacle(); obstacle && obstacle->key.isEmpty())
+        sentences += tr("The transaction is too large for this server. Resume to write in batches. Other "
+                        "clients may then see a partial result.");
+    else if (obstacle)
+        sentences << (obstacle->outcome == KeyOutcome::Refused
+                          ? PendingText::denialSentence(obstacle->key, Denial::Key)
+                          : tr("%1 was modified after the preview.").arg(shortName(obstacle->key)))
+                  << tr("Resume to write the other keys.");
     if (run.unknown() > 0)
         sentences += tr("No response for %Ln key(s).", nullptr, int(run.unknown()));
     if (run.unknown() > 0 && run.canResume())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/bulk/bulkdelete.h"
 
+#include "core/edit/writebatch.h"
 #include "core/keys/rangescan.h"
 #include "core/store/keyranges.h"
 
@@ -59,23 +60,60 @@ private:
 
 BulkDelete::BulkDelete(KeyStore &store, Journal &journal, WriteGuard &guard,
                        const std::shared_ptr<const BulkPlan> &plan, bool wholeDirectories,
-                       const Consent &consent)
+                       const Consent &consent, const DeleteTerms &terms)
     : BulkRun({store, guard, journal.newRun(),
                std::make_shared<DeleteWrites>(plan, store.features().timeToLive), consent},
-              journal, plan, BulkKind::Delete, Persistence::UntilDone)
+              journal, plan, BulkKind::Delete,
+              terms.allOrNothing ? Persistence::AllOrNothing : Persistence::UntilDone)
     , m_wholeDirectories(wholeDirectories)
+    , m_isAllOrNothing(terms.allOrNothing)
 {
+    const std::optional<Error> denied = Error{.kind = ErrorKind::PermissionDenied};
+    for (const auto &[first, last] : keysOutside(*plan, terms.writable.value_or(KeyRange::all()))) {
+        for (quint32 key = first; key < last; ++key)
+            setOutcome(key, Outcome::Refused, denied);
+    }
     connect(&m_slicer, &Slicer::finished, this, &BulkDelete::pump);
 }
 
 BulkDelete::~BulkDelete() = default;
+
+bool BulkDelete::fitsOneTransaction(const std::shared_ptr<const BulkPlan> &plan,
+                                    const StoreFeatures &features)
+{
+    const DeleteWrites writes(plan, features.timeToLive);
+    TransactionRoom room(features);
+    for (quint32 key = 0; key < writes.size(); ++key) {
+        if (!room.add(writes.at(key)))
+            return false;
+    }
+    return features.transactions;
+}
+
+std::vector<std::pair<quint32, quint32>> BulkDelete::keysOutside(const BulkPlan &plan,
+                                                                 const KeyRanges &ranges)
+{
+    std::vector<std::pair<quint32, quint32>> spans;
+    quint32 first = 0;
+    for (const KeyRange &range : ranges) {
+        const quint32 last = plan.lowerBound(range.begin, first);
+        if (first < last)
+            spans.emplace_back(first, last);
+        const KeyBound end = boundOf(range);
+        first = end ? plan.lowerBound(*end, last) : plan.size();
+    }
+    if (first < plan.size())
+        spans.emplace_back(first, plan.size());
+    return spans;
+}
 
 // --- whole ranges ---
 
 void BulkDelete::prepare()
 {
     const StoreFeatures features = m_store.features();
-    if (features.transactions && features.rangeConditions && !m_plan->isFiltered())
+    if (features.transactions && features.rangeConditions && !m_plan->isFiltered() &&
+        count(Outcome::Refused) == 0)
         cutRanges();
     else
         cutKeys();
@@ -158,6 +196,12 @@ bool BulkDelete::runFirst()
     if (m_pieces.empty() || onlyReads())
         return m_slicer.isActive(); // what is about to get an outcome is not sent
     takeNextRanges();
+    if (m_isAllOrNothing && !m_pieces.empty()) { // the ranges need two transactions, and the keys only one
+        m_current.insert(m_current.end(), m_pieces.begin(), m_pieces.end());
+        m_pieces.clear();
+        goByKey();
+        return m_slicer.isActive();
+    }
     countRanges();
     return true;
 }

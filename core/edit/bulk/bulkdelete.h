@@ -33,8 +33,15 @@ public:
     /// `wholeDirectories` requires features().explicitDirectories.
     BulkDelete(KeyStore &store, Journal &journal, WriteGuard &guard,
                const std::shared_ptr<const BulkPlan> &plan, bool wholeDirectories = false,
-               const Consent &consent = {});
+               const Consent &consent = {}, const DeleteTerms &terms = {});
     ~BulkDelete() override;
+
+    /// Whether one transaction can compare and delete each key of the plan.
+    [[nodiscard]] static bool fitsOneTransaction(const std::shared_ptr<const BulkPlan> &plan,
+                                                 const StoreFeatures &features);
+    /// Returns the numbers of the keys outside of `ranges`, as pairs of the first and the one after the last.
+    [[nodiscard]] static std::vector<std::pair<quint32, quint32>> keysOutside(const BulkPlan &plan,
+                                                                              const KeyRanges &ranges);
 
 protected:
     void prepare() override;
@@ -92,6 +99,7 @@ private:
     bool markSome();
 
     const bool m_wholeDirectories;
+    const bool m_isAllOrNothing;
     std::deque<Piece> m_pieces;                              // not tried yet
     std::map<qsizetype, std::vector<quint32>> m_directories; // not tried yet, by depth
     std::vector<Piece> m_current;                            // in the transaction, or the survey, under way

@@ -4,8 +4,17 @@
 #include "core/edit/bulk/bulkplan.h"
 #include "core/edit/bulk/bulkpreview.h"
 #include "core/edit/writerun.h"
+#include "core/store/keyranges.h"
 
 namespace etcdscope {
+
+/// What the review of a deletion has told the user.
+struct DeleteTerms
+{
+    bool allOrNothing = false; ///< requires BulkDelete::fitsOneTransaction()
+    /// The keys outside of these ranges are skipped, because the user may not write them.
+    std::optional<KeyRanges> writable = {};
+};
 
 /// A run on the keys of a plan. Group number n is about key number n of the plan. BulkRunner owns the run.
 class BulkRun : public WriteRun

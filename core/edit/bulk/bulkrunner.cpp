@@ -22,10 +22,10 @@ std::unique_ptr<BulkPreview> BulkRunner::preview(const BulkScope &scope, BulkKin
 }
 
 BulkRun *BulkRunner::remove(std::shared_ptr<const BulkPlan> plan, bool wholeDirectories,
-                            const Consent &consent)
+                            const Consent &consent, const DeleteTerms &terms)
 {
     return begin(std::make_unique<BulkDelete>(m_store, m_journal, m_guard, std::move(plan), wholeDirectories,
-                                              consent));
+                                              consent, terms));
 }
 
 BulkRun *BulkRunner::copy(std::shared_ptr<const BulkPlan> plan, const BulkMapping &mapping, BulkKind kind,

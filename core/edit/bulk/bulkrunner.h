@@ -36,7 +36,7 @@ public:
     /// These two start an operation. Precondition: isBusy() is false. For `wholeDirectories` see BulkDelete,
     /// for `skipped` and `allOrNothing` see BulkCopy.
     BulkRun *remove(std::shared_ptr<const BulkPlan> plan, bool wholeDirectories = false,
-                    const Consent &consent = {});
+                    const Consent &consent = {}, const DeleteTerms &terms = {});
     BulkRun *copy(std::shared_ptr<const BulkPlan> plan, const BulkMapping &mapping, BulkKind kind,
                   const std::vector<quint32> &skipped, bool allOrNothing, const Consent &consent = {});
     /// Forgets the operation that was started last, if it has ended.

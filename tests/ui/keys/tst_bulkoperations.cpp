@@ -225,6 +225,10 @@ void TestBulkOperations::keysChangedMeanwhileAreNamed()
     f->store->put("/app/zzz", "new");
     f->click("bulkDeleteConfirm");
     QTRY_VERIFY(!f->keys->bulk().isBusy());
+    QTRY_VERIFY(f->find<MessageBar>("bulkRunMessage")->text().startsWith(u"Nothing was written yet"));
+    QVERIFY(f->store->entry("/app/16"));
+    f->click("bulkRunAction");
+    QTRY_VERIFY(!f->keys->bulk().isBusy());
     QTRY_VERIFY(f->isShown("bulkRunMessage"));
     const QString text = f->find<MessageBar>("bulkRunMessage")->text();
     QVERIFY2(text.contains(QLatin1String("29")), qPrintable(text));

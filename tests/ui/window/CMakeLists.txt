@@ -140,5 +140,6 @@ etcdscope_test_classes(ui_window CLASSES everycommand LABELS ui integration TIME
 set_property(TEST tst_everycommand APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1800000)
 etcdscope_test_classes(ui_window CLASSES prefixfields undobarrier LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES v2ttls LABELS ui integration)
+etcdscope_test_classes(ui_window CLASSES wholewrites LABELS ui integration)
 # The tours through the whole program. tst_tour stays as their short case.
 etcdscope_long_tests(tst_accessibility tst_everycommand tst_languages tst_notrace tst_quickstart)

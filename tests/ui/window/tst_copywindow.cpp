@@ -51,6 +51,13 @@ class TestCopyWindow : public QObject, TransferFixture
         QCOMPARE(there("get /many/3999"), "/many/3999 foreign");
     }
 
+    /// The copy stops at a key that was changed after its preview, and then writes the others.
+    [[nodiscard]] bool copyAllBut(const QByteArray &changed) const
+    {
+        return startCopy() && w->says("copyMessage", "Nothing was written. " + changed + " was modified") &&
+               w->click("copyResume") && w->says("copyMessage", "Skipped 1 key");
+    }
+
 private slots:
     void init() { beginBoth(); }
     void cleanup() { end(); }
@@ -80,7 +87,7 @@ private slots:
         QVERIFY(w->lists("copyRows", "new|new|"));
         there("put /b/late theirs");
         ctl("put /a/new later"); // the copy is of the revision of the preview
-        QVERIFY(copy());
+        QVERIFY(choice == "Overwrite al" ? copy() : copyAllBut("/b/late"));
         QCOMPARE(there(), expected + " /b/new 1 /b/same 1 /b/z z");
         QCOMPARE(fieldOfKey(*other, "/b/same", "Version"), 1);
     }
@@ -173,7 +180,7 @@ private slots:
         QVERIFY(w->click("copyOnlySource")); // hidden keys are not written
         QVERIFY(w->says("copyStage", "Stage 2 Key(s) in /b/"));
         ctl("put /b/2 theirs");
-        QVERIFY(copy() && w->says("copyMessage", "Skipped 1 key"));
+        QVERIFY(copyAllBut("/b/2"));
         QCOMPARE(all(), "/a/1 new /a/2 new /a/3 new /b/1 new /b/2 theirs");
     }
 
@@ -371,7 +378,7 @@ private slots:
         openTransfer();
         QVERIFY(preview("source", "/a/", "/b/"));
         ctl("del /b/1");
-        QVERIFY(copy() && w->says("copyMessage", "Skipped 1 key"));
+        QVERIFY(copyAllBut("/b/1"));
         QCOMPARE(all(), "/a/1 x /a/2 x /b/2 x");
     }
 

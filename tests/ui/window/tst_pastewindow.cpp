@@ -266,7 +266,8 @@ private slots:
         QVERIFY(w->click("copyStart") && w->says("bulkDeleteTitle", "Delete 2"));
         w->view = m_source;
         ctl("put /a/4 late");
-        QVERIFY(w->confirm("bulkDelete"));
+        QVERIFY(w->confirm("bulkDelete") && w->says("bulkRunMessage", "Nothing was written") &&
+                w->click("bulkRunAction"));
         ETCDSCOPE_SOON(all() == "/a/1 one /a/2 changed /a/4 late /a/new new /b/0 zero");
         QCOMPARE(there(), "/a/1 theirs /a/2 two /a/4 four /a/sub/3 three");
         QVERIFY(w->click("bulkRunUndo"));

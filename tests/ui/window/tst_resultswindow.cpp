@@ -294,10 +294,12 @@ private slots:
     void aDeletePreviewSaysTheMeaningAndNoOldOutcome()
     {
         show();
-        QVERIFY(run("team = red") && w->click("resultDelete") && w->says("bulkDeleteFacts", "are skipped"));
+        QVERIFY(run("team = red") && w->click("resultDelete") &&
+                w->says("bulkDeleteFacts", "only if none has changed"));
         QVERIFY(w->says("bulkDeleteBoundary", "Interpreted as: team is “red”."));
         put({{"/svc/100", service("green", 0)}});
-        QVERIFY(w->confirm("bulkDelete"));
+        QVERIFY(w->confirm("bulkDelete") && w->says("bulkRunMessage", "Nothing was written") &&
+                w->click("bulkRunAction"));
         ETCDSCOPE_SOON(contentsOf(*server).size() == 9 && !keys().bulk().isBusy());
         QVERIFY(w->click("resultBack") && run("team = blue") && w->click("resultDelete"));
         QVERIFY(w->has("deleteSheet") && !w->has("bulkNote"));
