@@ -677,10 +677,6 @@
         <translation>%1 übersprungen (neuer Name existiert schon)</translation>
     </message>
     <message>
-        <source>%1 rejected by the cluster</source>
-        <translation>%1 vom Cluster abgelehnt</translation>
-    </message>
-    <message>
         <source>%1 not done yet</source>
         <translation>%1 noch nicht erledigt</translation>
     </message>
@@ -802,10 +798,6 @@
         <translation>Übersprungen, neuer Name existiert schon:</translation>
     </message>
     <message>
-        <source>Rejected by the cluster:</source>
-        <translation>Vom Cluster abgelehnt:</translation>
-    </message>
-    <message>
         <source>The response for %1 was lost, but the writes were verified.</source>
         <translation>Die Antwort für %1 ging verloren, das Schreiben wurde aber bestätigt.</translation>
     </message>
@@ -876,6 +868,18 @@
     <message>
         <source>Not finished, and its writes were undone. Select the keys again to start over.</source>
         <translation>Nicht beendet, und das Geschriebene wurde rückgängig gemacht. Wählen Sie die Schlüssel erneut aus, um neu zu beginnen.</translation>
+    </message>
+    <message>
+        <source>%1 refused</source>
+        <translation>%1 abgelehnt</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because the transaction is too large for this server. Continue to write in batches. Other clients may then see a partial result.</source>
+        <translation>Es wurde nichts geschrieben, weil die Transaktion für diesen Server zu groß ist. Setzen Sie fort, um in Teilen zu schreiben. Andere Clients können dann ein Teilergebnis sehen.</translation>
+    </message>
+    <message>
+        <source>Refused:</source>
+        <translation>Abgelehnt:</translation>
     </message>
 </context>
 <context>
@@ -1193,10 +1197,6 @@
         <source>This key was modified at %1.</source>
         <translation>Dieser Schlüssel wurde bei %1 geändert.</translation>
     </message>
-    <message>
-        <source>Other clients keep writing these keys. Try again.</source>
-        <translation>Andere Clients schreiben diese Schlüssel ständig. Versuchen Sie es erneut.</translation>
-    </message>
     <message numerus="yes">
         <source>No response: the outcome of %Ln change(s) is not known until the cluster responds. Applying again is safe.</source>
         <translation>
@@ -1236,17 +1236,6 @@
         <source>This key already exists. It was written at %1.</source>
         <translation>Dieser Schlüssel existiert bereits. Er wurde bei %1 geschrieben.</translation>
     </message>
-    <message>
-        <source>%1 was modified in the meantime.</source>
-        <translation>%1 wurde inzwischen geändert.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %Ln other key(s) were modified in the meantime.</source>
-        <translation>
-            <numerusform>%1 und %Ln weiterer Schlüssel wurden inzwischen geändert.</numerusform>
-            <numerusform>%1 und %Ln weitere Schlüssel wurden inzwischen geändert.</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%Ln key(s) staged for deletion had already been deleted.</source>
         <translation>
@@ -1278,10 +1267,6 @@
         <translation>%1 geschrieben oder gelöscht</translation>
     </message>
     <message>
-        <source>A lease has ended.</source>
-        <translation>Eine Lease ist beendet.</translation>
-    </message>
-    <message>
         <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. Changes that were already written may be gone. They are in Change History, and the others are still staged.</source>
         <translation>Angehalten, weil die Daten des Clusters ersetzt wurden, etwa durch ein Backup. Schon geschriebene Änderungen können fehlen. Sie stehen im Änderungsverlauf, die anderen sind noch vorgemerkt.</translation>
     </message>
@@ -1292,6 +1277,10 @@
     <message>
         <source>values not stored</source>
         <translation>Werte nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>The cluster answers again. %1</source>
+        <translation>Der Cluster antwortet wieder. %1</translation>
     </message>
 </context>
 <context>
@@ -7988,6 +7977,26 @@ Lease %2, dezimal %3</translation>
         <source>Resigning…</source>
         <translation>Rücktritt läuft…</translation>
     </message>
+    <message>
+        <source>Kubernetes manages this object.</source>
+        <translation>Kubernetes verwaltet dieses Objekt.</translation>
+    </message>
+    <message>
+        <source>This key does not belong to a lock client. Use Show Key to inspect it.</source>
+        <translation>Dieser Schlüssel gehört keinem Client der Sperre. Sehen Sie ihn mit „Schlüssel zeigen“ an.</translation>
+    </message>
+    <message>
+        <source>This candidate would not notice its removal, and could become a second leader. Stop its process instead.</source>
+        <translation>Dieser Kandidat würde sein Entfernen nicht bemerken und könnte ein zweiter Leader werden. Beenden Sie stattdessen seinen Prozess.</translation>
+    </message>
+    <message>
+        <source>This client would not notice its removal, and could become a second holder. Stop its process instead.</source>
+        <translation>Dieser Client würde sein Entfernen nicht bemerken und könnte ein zweiter Inhaber werden. Beenden Sie stattdessen seinen Prozess.</translation>
+    </message>
+    <message>
+        <source>This client also waits in another queue, where it would not notice the end of its lease. Stop its process instead.</source>
+        <translation>Dieser Client wartet auch in einer anderen Warteschlange, wo er das Ende seiner Lease nicht bemerken würde. Beenden Sie stattdessen seinen Prozess.</translation>
+    </message>
 </context>
 <context>
     <name>LossText</name>
@@ -8231,6 +8240,21 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>Without keep-alives, a lease expires and its keys are deleted.</source>
         <translation>Ohne Keep-Alive läuft eine Lease ab, und ihre Schlüssel werden gelöscht.</translation>
+    </message>
+    <message>
+        <source>Undo will be lost</source>
+        <translation>Rückgängig geht verloren</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n v2 change(s) in %1</source>
+        <translation>
+            <numerusform>%n v2-Änderung in %1</numerusform>
+            <numerusform>%n v2-Änderungen in %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>After closing, these changes cannot be undone. Their previous values are not saved on this computer, and the v2 API has no history.</source>
+        <translation>Nach dem Schließen lassen sich diese Änderungen nicht mehr rückgängig machen. Ihre vorherigen Werte sind auf diesem Computer nicht gespeichert, und die v2-API hat keinen Verlauf.</translation>
     </message>
 </context>
 <context>
@@ -9833,8 +9857,61 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>%1 %2</translation>
     </message>
     <message>
-        <source>Keys that another client has changed in the meantime were skipped. Check them, and try again.</source>
-        <translation>Inzwischen von anderen Clients geänderte Schlüssel wurden übersprungen. Prüfen Sie sie, und versuchen Sie es erneut.</translation>
+        <source>%1 was modified in the meantime.</source>
+        <translation>%1 wurde inzwischen geändert.</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, so the change may or may not have happened. The keys are checked as soon as it answers again.</source>
+        <translation>Der Cluster hat nicht geantwortet, daher ist unbekannt, ob die Änderung erfolgt ist. Die Schlüssel werden geprüft, sobald er wieder antwortet.</translation>
+    </message>
+    <message>
+        <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. Earlier writes may be gone. Check the keys, and select them again.</source>
+        <translation>Angehalten, weil die Daten des Clusters ersetzt wurden, etwa durch ein Backup. Schon Geschriebenes kann fehlen. Prüfen Sie die Schlüssel und wählen Sie sie erneut aus.</translation>
+    </message>
+    <message>
+        <source>The transaction is too large for this server.</source>
+        <translation>Die Transaktion ist für diesen Server zu groß.</translation>
+    </message>
+    <message>
+        <source>The cluster answers again, so you can retry.</source>
+        <translation>Der Cluster antwortet wieder, Sie können es erneut versuchen.</translation>
+    </message>
+    <message>
+        <source>A lease has ended.</source>
+        <translation>Eine Lease ist beendet.</translation>
+    </message>
+    <message>
+        <source>Other clients keep writing these keys. Try again.</source>
+        <translation>Andere Clients schreiben diese Schlüssel ständig. Versuchen Sie es erneut.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %Ln other key(s) were modified in the meantime.</source>
+        <translation>
+            <numerusform>%1 und %Ln weiterer Schlüssel wurden inzwischen geändert.</numerusform>
+            <numerusform>%1 und %Ln weitere Schlüssel wurden inzwischen geändert.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This user may not use the lease of %1, because that lease has other keys that the user may not write.</source>
+        <translation>Dieser Benutzer darf die Lease von %1 nicht verwenden, weil sie weitere Schlüssel hat, die er nicht schreiben darf.</translation>
+    </message>
+    <message>
+        <source>This user may not write %1.</source>
+        <translation>Dieser Benutzer darf %1 nicht schreiben.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Written in %Ln batch(es), so other clients may see a partial result. If a batch fails, the earlier ones are not undone.</source>
+        <translation>
+            <numerusform>Wird in %Ln Teil geschrieben, daher können andere Clients ein Teilergebnis sehen. Schlägt ein Teil fehl, werden die vorherigen nicht zurückgenommen.</numerusform>
+            <numerusform>Wird in %Ln Teilen geschrieben, daher können andere Clients ein Teilergebnis sehen. Schlägt ein Teil fehl, werden die vorherigen nicht zurückgenommen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>und %Ln weiterer</numerusform>
+            <numerusform>und %Ln weitere</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15165,6 +15242,26 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>The destination has changed, and has none of the keys that this copy wrote. It may have been restored from a backup. Start again with a new preview.</source>
         <translation>Das Ziel hat sich geändert und hat keinen der Schlüssel, die diese Kopie schrieb. Vielleicht wurde es aus einem Backup wiederhergestellt. Beginnen Sie mit einer neuen Vorschau.</translation>
     </message>
+    <message>
+        <source>An existing directory keeps its own TTL, or none. To change that, use Set TTL on the Keys page.</source>
+        <translation>Ein vorhandenes Verzeichnis behält seine eigene TTL oder bleibt ohne. Ändern können Sie das mit „TTL setzen“ auf der Seite „Schlüssel“.</translation>
+    </message>
+    <message>
+        <source>Nothing was written.</source>
+        <translation>Nichts wurde geschrieben.</translation>
+    </message>
+    <message>
+        <source>The transaction is too large for this server. Resume to write in batches. Other clients may then see a partial result.</source>
+        <translation>Die Transaktion ist für diesen Server zu groß. Setzen Sie fort, um in Teilen zu schreiben. Andere Clients können dann ein Teilergebnis sehen.</translation>
+    </message>
+    <message>
+        <source>%1 was modified after the preview.</source>
+        <translation>%1 wurde nach der Vorschau geändert.</translation>
+    </message>
+    <message>
+        <source>Resume to write the other keys.</source>
+        <translation>Setzen Sie fort, um die übrigen Schlüssel zu schreiben.</translation>
+    </message>
 </context>
 <context>
     <name>TunnelText</name>
@@ -18011,6 +18108,40 @@ Nicht verfügbar: %2</translation>
         <source>The leader is not notified and may continue as if it were still the leader.</source>
         <translation>Der Leader erfährt es nicht und macht vielleicht weiter, als wäre er es noch.</translation>
     </message>
+    <message>
+        <source>It also revokes the client&apos;s lease. The client notices that at its next renewal at the earliest, and may keep working. If it is still running, stop it first.</source>
+        <translation>Außerdem wird die Lease des Clients widerrufen. Er bemerkt das frühestens bei der nächsten Verlängerung und arbeitet vielleicht weiter. Falls er noch läuft, beenden Sie ihn zuerst.</translation>
+    </message>
+    <message>
+        <source>Loading attached keys…</source>
+        <translation>Schlüssel werden geladen…</translation>
+    </message>
+    <message>
+        <source>The keys of its lease could not be read. %1</source>
+        <translation>Die Schlüssel der Lease konnten nicht gelesen werden. %1</translation>
+    </message>
+    <message>
+        <source>The lease has no other keys.</source>
+        <translation>Die Lease hat keine weiteren Schlüssel.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Revoking the lease also deletes %Ln other key(s):</source>
+        <translation>
+            <numerusform>Das Widerrufen der Lease löscht auch %Ln weiteren Schlüssel:</numerusform>
+            <numerusform>Das Widerrufen der Lease löscht auch %Ln weitere Schlüssel:</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Revoke Anyway</source>
+        <translation>Trotzdem widerrufen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Revoke and Delete %Ln Key(s)</source>
+        <translation>
+            <numerusform>Widerrufen und %Ln Schlüssel löschen</numerusform>
+            <numerusform>Widerrufen und %Ln Schlüssel löschen</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BulkRunView</name>
@@ -18066,6 +18197,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>You can undo this now, or later on the Changes page.</source>
         <translation>Sie können das jetzt oder später auf der Seite „Änderungen“ rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>This user may not use its lease. To write it without, choose Stage in the preview.</source>
+        <translation>Dieser Benutzer darf seine Lease nicht verwenden. Um ihn ohne Lease zu schreiben, wählen Sie in der Vorschau „Vormerken“.</translation>
     </message>
 </context>
 <context>
@@ -18317,6 +18452,56 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This key is staged for deletion.</source>
         <translation>Dieser Schlüssel ist zum Löschen vorgemerkt.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChangeSetSheet</name>
+    <message>
+        <source>Remove Lease</source>
+        <translation>Lease entfernen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skip %Ln Key(s)</source>
+        <translation>
+            <numerusform>%Ln Schlüssel überspringen</numerusform>
+            <numerusform>%Ln Schlüssel überspringen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Changed by another client: %1.</source>
+        <translation>Von einem anderen Client geändert: %1.</translation>
+    </message>
+    <message>
+        <source>The lease has ended: %1.</source>
+        <translation>Die Lease ist beendet: %1.</translation>
+    </message>
+    <message>
+        <source>Not writable for this user: %1.</source>
+        <translation>Für diesen Benutzer nicht schreibbar: %1.</translation>
+    </message>
+    <message>
+        <source>The lease is not allowed for this user: %1. Without it, a key never expires.</source>
+        <translation>Die Lease ist für diesen Benutzer nicht erlaubt: %1. Ohne sie läuft ein Schlüssel nie ab.</translation>
+    </message>
+    <message>
+        <source>There is nothing left to write.</source>
+        <translation>Es ist nichts mehr zu schreiben.</translation>
+    </message>
+    <message>
+        <source>Nothing can be written. Cancel, and look at the keys again.</source>
+        <translation>Es kann nichts geschrieben werden. Brechen Sie ab und sehen Sie sich die Schlüssel erneut an.</translation>
+    </message>
+    <message>
+        <source>To write the other keys, skip these first.</source>
+        <translation>Überspringen Sie diese Schlüssel, um die übrigen zu schreiben.</translation>
+    </message>
+    <message>
+        <source>Another client has changed this key during the review.</source>
+        <translation>Ein anderer Client hat diesen Schlüssel während der Prüfung geändert.</translation>
+    </message>
+    <message>
+        <source>The lease of this key has ended.</source>
+        <translation>Die Lease dieses Schlüssels ist beendet.</translation>
     </message>
 </context>
 <context>
@@ -20255,6 +20440,10 @@ Nicht verfügbar: %2</translation>
         <source>empty directory</source>
         <translation>leeres Verzeichnis</translation>
     </message>
+    <message>
+        <source>skipped: an existing directory keeps its TTL</source>
+        <translation>übersprungen: vorhandenes Verzeichnis behält seine TTL</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CopyPage</name>
@@ -20663,6 +20852,14 @@ Nicht verfügbar: %2</translation>
         <source>Choose Character Set…</source>
         <translation>Zeichensatz wählen…</translation>
     </message>
+    <message>
+        <source>Not writable for this user: %1.</source>
+        <translation>Für diesen Benutzer nicht schreibbar: %1.</translation>
+    </message>
+    <message>
+        <source>Will be applied in one transaction.</source>
+        <translation>Wird in einer Transaktion angewendet.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CredentialView</name>
@@ -20871,6 +21068,29 @@ Nicht verfügbar: %2</translation>
         <translation>1 Schlüssel aus %1 löschen?
 
 %2</translation>
+    </message>
+    <message>
+        <source>Skipped, because this user may not write them:</source>
+        <translation>Übersprungen, weil dieser Benutzer sie nicht schreiben darf:</translation>
+    </message>
+    <message>
+        <source>Deleted:</source>
+        <translation>Wird gelöscht:</translation>
+    </message>
+    <message numerus="yes">
+        <source>This user may not write %Ln of the keys.</source>
+        <translation>
+            <numerusform>Dieser Benutzer darf %Ln der Schlüssel nicht schreiben.</numerusform>
+            <numerusform>Dieser Benutzer darf %Ln der Schlüssel nicht schreiben.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Will be applied in one transaction. If a key changes in the meantime, nothing is deleted.</source>
+        <translation>Wird in einer Transaktion angewendet. Ändert sich inzwischen ein Schlüssel, wird nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>Keys may be deleted in batches. Other clients may then see a partial result.</source>
+        <translation>Die Schlüssel werden möglicherweise in Teilen gelöscht. Andere Clients können dann ein Teilergebnis sehen.</translation>
     </message>
 </context>
 <context>
@@ -22460,6 +22680,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Stop Editing There</source>
         <translation>Dort nicht mehr bearbeiten</translation>
+    </message>
+    <message>
+        <source>The file is not encrypted, and only you can read it. It is removed when you close the connection. Your editor may keep its own copies.</source>
+        <translation>Die Datei ist nicht verschlüsselt, und nur Sie können sie lesen. Sie wird entfernt, wenn Sie die Verbindung schließen. Ihr Editor kann eigene Kopien behalten.</translation>
+    </message>
+    <message>
+        <source>Opened a read-only copy of this version.</source>
+        <translation>Eine schreibgeschützte Kopie dieser Version wurde geöffnet.</translation>
     </message>
 </context>
 <context>
@@ -25392,6 +25620,14 @@ Nicht verfügbar: %2</translation>
         <source>versions, restore a value, revert a change</source>
         <translation>Versionen, Wert zurückholen, Änderung zurücknehmen</translation>
     </message>
+    <message>
+        <source>The value of this version is unavailable. Select another version.</source>
+        <translation>Der Wert dieser Version ist nicht verfügbar. Wählen Sie eine andere Version.</translation>
+    </message>
+    <message>
+        <source>Select at most %1 rows, or their folder.</source>
+        <translation>Wählen Sie höchstens %1 Zeilen oder ihren Ordner.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyCopier</name>
@@ -25511,6 +25747,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Nothing was copied: the value of this version is unavailable</source>
         <translation>Nichts kopiert: Der Wert dieser Version ist nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>Copying… The clipboard is empty until this is done.</source>
+        <translation>Wird kopiert… Bis dahin ist die Zwischenablage leer.</translation>
     </message>
 </context>
 <context>
@@ -26484,6 +26724,10 @@ Nicht verfügbar: %2</translation>
         <source>Keep-alive stopped. %1</source>
         <translation>Keep-Alive gestoppt. %1</translation>
     </message>
+    <message>
+        <source>These keys do not fit in one transaction, so the change is staged. Apply it on the Changes page.</source>
+        <translation>Diese Schlüssel passen nicht in eine Transaktion, deshalb ist die Änderung vorgemerkt. Wenden Sie sie auf der Seite „Änderungen“ an.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LeasesWorkspace</name>
@@ -26731,10 +26975,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 is no longer attached to this lease.</source>
         <translation>%1 hängt nicht mehr an dieser Lease.</translation>
-    </message>
-    <message>
-        <source>Recreated %1.</source>
-        <translation>%1 neu angelegt.</translation>
     </message>
     <message>
         <source>Lease ID copied</source>
@@ -27478,10 +27718,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nur die Anwendung, der dieser Schlüssel gehört, kann teilnehmen.</translation>
     </message>
     <message>
-        <source>This key does not belong to a lock client. Use Show Key to inspect it.</source>
-        <translation>Dieser Schlüssel gehört keinem Client der Sperre. Sehen Sie ihn mit „Schlüssel zeigen“ an.</translation>
-    </message>
-    <message>
         <source>All observers of the election get the new value. This window stays the leader.</source>
         <translation>Alle Beobachter der Wahl erhalten den neuen Wert. Dieses Fenster bleibt Leader.</translation>
     </message>
@@ -27500,6 +27736,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Fill in the field first.</source>
         <translation>Füllen Sie zuerst das Feld aus.</translation>
+    </message>
+    <message>
+        <source>Deleted %1 and revoked its lease.</source>
+        <translation>%1 gelöscht und die Lease widerrufen.</translation>
+    </message>
+    <message>
+        <source>%1 was deleted, but its client may not notice until you revoke its lease.</source>
+        <translation>%1 wurde gelöscht, aber der Client bemerkt das vielleicht erst, wenn Sie seine Lease widerrufen.</translation>
+    </message>
+    <message>
+        <source>Revoke Lease…</source>
+        <translation>Lease widerrufen…</translation>
     </message>
 </context>
 <context>
@@ -29517,6 +29765,14 @@ Nicht verfügbar: %2</translation>
         <source>Enter a key of the type %1, as the table shows it.</source>
         <translation>Geben Sie einen Schlüssel vom Typ %1 so ein, wie die Tabelle ihn zeigt.</translation>
     </message>
+    <message>
+        <source>Enter a name first. “%1” was only prefilled.</source>
+        <translation>Geben Sie zuerst einen Namen ein. „%1“ war nur vorausgefüllt.</translation>
+    </message>
+    <message>
+        <source>Use This Name</source>
+        <translation>Diesen Namen verwenden</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NoKeysNotice</name>
@@ -30825,16 +31081,20 @@ Nicht verfügbar: %2</translation>
         <translation>Neu anlegen</translation>
     </message>
     <message>
-        <source>The keys get a new lease that is not kept alive. Existing keys are skipped.</source>
-        <translation>Die Schlüssel erhalten eine neue Lease, die nicht aktiv gehalten wird. Vorhandene Schlüssel werden übersprungen.</translation>
-    </message>
-    <message>
-        <source>The keys will not expire. Existing keys are skipped.</source>
-        <translation>Die Schlüssel laufen nicht ab. Vorhandene Schlüssel werden übersprungen.</translation>
-    </message>
-    <message>
         <source>Keys of locks and elections are left out, because nobody holds them any more.</source>
         <translation>Schlüssel von Sperren und Wahlen werden ausgelassen, weil niemand sie mehr hält.</translation>
+    </message>
+    <message>
+        <source>The keys get a new lease that is not kept alive.</source>
+        <translation>Die Schlüssel erhalten eine neue Lease, die nicht aktiv gehalten wird.</translation>
+    </message>
+    <message>
+        <source>The keys will not expire.</source>
+        <translation>Die Schlüssel laufen nicht ab.</translation>
+    </message>
+    <message>
+        <source>Recreated %1.</source>
+        <translation>%1 neu angelegt.</translation>
     </message>
 </context>
 <context>
@@ -31705,6 +31965,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Will be applied in one transaction.</source>
         <translation>Wird in einer Transaktion angewendet.</translation>
+    </message>
+    <message>
+        <source>This user may not write these:</source>
+        <translation>Diese darf der Benutzer nicht schreiben:</translation>
+    </message>
+    <message>
+        <source>If a key changes in the meantime, nothing is written. Existing keys are never overwritten.</source>
+        <translation>Ändert sich inzwischen ein Schlüssel, wird nichts geschrieben. Vorhandene Schlüssel werden nie überschrieben.</translation>
     </message>
 </context>
 <context>
@@ -32666,13 +32934,6 @@ Nicht verfügbar: %2</translation>
 </context>
 <context>
     <name>etcdscope::RestoreSheet</name>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <translation>
-            <numerusform>und %Ln weiterer</numerusform>
-            <numerusform>und %Ln weitere</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 in %2</source>
         <comment>what is done, the connection</comment>
@@ -33981,6 +34242,22 @@ Nicht verfügbar: %2</translation>
         <source>This endpoint now has different data, for example because the cluster was restored from a backup. The keys were reloaded. Compare your unsaved edits before you save them.</source>
         <translation>Dieser Endpunkt hat jetzt andere Daten, etwa weil der Cluster aus einem Backup wiederhergestellt wurde. Die Schlüssel wurden neu geladen. Vergleichen Sie Ihre ungespeicherten Änderungen vor dem Speichern.</translation>
     </message>
+    <message>
+        <source>A different cluster answered at %1 during a write, so this tab became read-only. Check the load balancer or proxy before you allow writing again.</source>
+        <translation>Unter %1 hat während eines Schreibvorgangs ein anderer Cluster geantwortet, deshalb ist dieser Tab jetzt schreibgeschützt. Prüfen Sie den Load Balancer oder Proxy, bevor Sie das Schreiben wieder erlauben.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 %n key(s) may have been changed in that cluster: %2</source>
+        <comment>message, count, names</comment>
+        <translation>
+            <numerusform>%1 %n Schlüssel wurde möglicherweise in diesem Cluster geändert: %2</numerusform>
+            <numerusform>%1 %n Schlüssel wurden möglicherweise in diesem Cluster geändert: %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy Names</source>
+        <translation>Namen kopieren</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SessionStatus</name>
@@ -35045,6 +35322,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Accept Mine</source>
         <translation>Meine übernehmen</translation>
+    </message>
+    <message>
+        <source>That includes the deletion of a key that has the same value, and may be its last copy.</source>
+        <translation>Dazu gehört die Löschung eines Schlüssels, der denselben Wert hat und dessen letzte Kopie sein kann.</translation>
+    </message>
+    <message>
+        <source>Stage Without Lease</source>
+        <translation>Ohne Lease vormerken</translation>
     </message>
 </context>
 <context>
@@ -36325,6 +36610,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keep-alive stopped: its TTL was removed.</source>
         <translation>Keep-Alive gestoppt: Die TTL wurde entfernt.</translation>
+    </message>
+    <message>
+        <source>etcd reports only the time left. To refresh, enter the whole TTL.</source>
+        <translation>etcd meldet nur die Restzeit. Geben Sie zum Erneuern die volle TTL ein.</translation>
     </message>
 </context>
 <context>
@@ -37677,6 +37966,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Reading the previous values from etcd&apos;s history…</source>
         <translation>Die vorherigen Werte werden aus dem Verlauf von etcd gelesen…</translation>
+    </message>
+    <message>
+        <source>The keys that the change created are kept, because they may hold the last copy of a deleted value. You can undo each by itself in Change History.</source>
+        <translation>Die von der Änderung erstellten Schlüssel bleiben erhalten, weil sie die letzte Kopie eines gelöschten Werts enthalten können. Sie können jeden einzeln im Änderungsverlauf zurücknehmen.</translation>
+    </message>
+    <message>
+        <source>Where the previous value of a renamed key is gone, the key is renamed back with the value of its new name.</source>
+        <translation>Fehlt der vorherige Wert eines umbenannten Schlüssels, erhält er seinen alten Namen mit dem Wert des neuen Namens zurück.</translation>
     </message>
 </context>
 <context>

@@ -87,13 +87,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 and %Ln other key(s) were modified in the meantime.</source>
-        <translation>
-            <numerusform>%1 and %Ln other key were modified in the meantime.</numerusform>
-            <numerusform>%1 and %Ln other keys were modified in the meantime.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln key(s) staged for deletion had already been deleted.</source>
         <translation>
             <numerusform>%Ln key staged for deletion had already been deleted.</numerusform>
@@ -397,6 +390,13 @@
             <numerusform>%n leases kept alive in %1</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n v2 change(s) in %1</source>
+        <translation>
+            <numerusform>%n v2 change in %1</numerusform>
+            <numerusform>%n v2 changes in %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ManifestSentences</name>
@@ -532,6 +532,27 @@
         <translation>
             <numerusform>Skipped %Ln key with a staged change or an unsaved edit. Apply or discard those first.</numerusform>
             <numerusform>Skipped %Ln keys with a staged change or an unsaved edit. Apply or discard those first.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %Ln other key(s) were modified in the meantime.</source>
+        <translation>
+            <numerusform>%1 and %Ln other key were modified in the meantime.</numerusform>
+            <numerusform>%1 and %Ln other keys were modified in the meantime.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Written in %Ln batch(es), so other clients may see a partial result. If a batch fails, the earlier ones are not undone.</source>
+        <translation>
+            <numerusform>Written in %Ln batch, so other clients may see a partial result. If a batch fails, the earlier ones are not undone.</numerusform>
+            <numerusform>Written in %Ln batches, so other clients may see a partial result. If a batch fails, the earlier ones are not undone.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>and %Ln more</numerusform>
+            <numerusform>and %Ln more</numerusform>
         </translation>
     </message>
 </context>
@@ -1290,12 +1311,39 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::BreakSheet</name>
+    <message numerus="yes">
+        <source>Revoking the lease also deletes %Ln other key(s):</source>
+        <translation>
+            <numerusform>Revoking the lease also deletes %Ln other key:</numerusform>
+            <numerusform>Revoking the lease also deletes %Ln other keys:</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Revoke and Delete %Ln Key(s)</source>
+        <translation>
+            <numerusform>Revoke and Delete %Ln Key</numerusform>
+            <numerusform>Revoke and Delete %Ln Keys</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ChangeMarks</name>
     <message numerus="yes">
         <source>%Ln change(s)</source>
         <translation>
             <numerusform>%Ln change</numerusform>
             <numerusform>%Ln changes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChangeSetSheet</name>
+    <message numerus="yes">
+        <source>Skip %Ln Key(s)</source>
+        <translation>
+            <numerusform>Skip %Ln Key</numerusform>
+            <numerusform>Skip %Ln Keys</numerusform>
         </translation>
     </message>
 </context>
@@ -1512,6 +1560,13 @@
         <translation>
             <numerusform>%Ln key has a lease, which is not revoked.</numerusform>
             <numerusform>%Ln keys have leases, which are not revoked.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>This user may not write %Ln of the keys.</source>
+        <translation>
+            <numerusform>This user may not write %Ln of the keys.</numerusform>
+            <numerusform>This user may not write %Ln of the keys.</numerusform>
         </translation>
     </message>
 </context>
@@ -2250,16 +2305,6 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::RestoreSheet</name>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <translation>
-            <numerusform>and %Ln more</numerusform>
-            <numerusform>and %Ln more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::ReviewPage</name>
     <message numerus="yes">
         <source>Copies the diff of %Ln key(s), with secrets masked.</source>
@@ -2286,6 +2331,17 @@
         <translation>
             <numerusform>%Ln row staged</numerusform>
             <numerusform>%Ln rows staged</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SessionMessages</name>
+    <message numerus="yes">
+        <source>%1 %n key(s) may have been changed in that cluster: %2</source>
+        <comment>message, count, names</comment>
+        <translation>
+            <numerusform>%1 %n key may have been changed in that cluster: %2</numerusform>
+            <numerusform>%1 %n keys may have been changed in that cluster: %2</numerusform>
         </translation>
     </message>
 </context>

@@ -677,10 +677,6 @@
         <translation>跳过 %1（新名称已存在）</translation>
     </message>
     <message>
-        <source>%1 rejected by the cluster</source>
-        <translation>%1被集群拒绝</translation>
-    </message>
-    <message>
         <source>%1 not done yet</source>
         <translation>%1尚未处理</translation>
     </message>
@@ -801,10 +797,6 @@
         <translation>已跳过，新名称已存在：</translation>
     </message>
     <message>
-        <source>Rejected by the cluster:</source>
-        <translation>被集群拒绝：</translation>
-    </message>
-    <message>
         <source>The response for %1 was lost, but the writes were verified.</source>
         <translation>%1的响应丢失，但经检查已处理完成。</translation>
     </message>
@@ -875,6 +867,18 @@
     <message>
         <source>Not finished, and its writes were undone. Select the keys again to start over.</source>
         <translation>未完成，且其写入已被撤销。请重新选择这些键以重新开始。</translation>
+    </message>
+    <message>
+        <source>%1 refused</source>
+        <translation>%1被拒绝</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because the transaction is too large for this server. Continue to write in batches. Other clients may then see a partial result.</source>
+        <translation>未写入任何内容，因为该事务对此服务器来说过大。继续即可分批写入，届时其他客户端可能看到部分结果。</translation>
+    </message>
+    <message>
+        <source>Refused:</source>
+        <translation>被拒绝：</translation>
     </message>
 </context>
 <context>
@@ -1183,10 +1187,6 @@
         <source>This key was modified at %1.</source>
         <translation>此键已在%1 被修改。</translation>
     </message>
-    <message>
-        <source>Other clients keep writing these keys. Try again.</source>
-        <translation>其他客户端正在不断写入这些键。请重试。</translation>
-    </message>
     <message numerus="yes">
         <source>No response: the outcome of %Ln change(s) is not known until the cluster responds. Applying again is safe.</source>
         <translation>
@@ -1225,16 +1225,6 @@
         <source>This key already exists. It was written at %1.</source>
         <translation>此键已存在，写入于%1。</translation>
     </message>
-    <message>
-        <source>%1 was modified in the meantime.</source>
-        <translation>%1 在此期间已被修改。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %Ln other key(s) were modified in the meantime.</source>
-        <translation>
-            <numerusform>%1 和另外 %Ln 个键在此期间已被修改。</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%Ln key(s) staged for deletion had already been deleted.</source>
         <translation>
@@ -1264,10 +1254,6 @@
         <translation>写入或删除了 %1</translation>
     </message>
     <message>
-        <source>A lease has ended.</source>
-        <translation>有租约已结束。</translation>
-    </message>
-    <message>
         <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. Changes that were already written may be gone. They are in Change History, and the others are still staged.</source>
         <translation>已停止，因为集群的数据已被替换（例如从备份恢复）。已写入的变更可能已丢失。它们在变更历史中，其余变更仍处于暂存状态。</translation>
     </message>
@@ -1278,6 +1264,10 @@
     <message>
         <source>values not stored</source>
         <translation>值未存储</translation>
+    </message>
+    <message>
+        <source>The cluster answers again. %1</source>
+        <translation>集群已恢复响应。%1</translation>
     </message>
 </context>
 <context>
@@ -7943,6 +7933,26 @@ Lease %2, in decimal %3</source>
         <source>Resigning…</source>
         <translation>正在卸任…</translation>
     </message>
+    <message>
+        <source>Kubernetes manages this object.</source>
+        <translation>此对象由 Kubernetes 管理。</translation>
+    </message>
+    <message>
+        <source>This key does not belong to a lock client. Use Show Key to inspect it.</source>
+        <translation>此键不属于该锁的客户端。请用“查看键”检查。</translation>
+    </message>
+    <message>
+        <source>This candidate would not notice its removal, and could become a second leader. Stop its process instead.</source>
+        <translation>此候选者不会察觉自己被移除，可能成为第二个 Leader。请改为停止其进程。</translation>
+    </message>
+    <message>
+        <source>This client would not notice its removal, and could become a second holder. Stop its process instead.</source>
+        <translation>此客户端不会察觉自己被移除，可能成为第二个持有者。请改为停止其进程。</translation>
+    </message>
+    <message>
+        <source>This client also waits in another queue, where it would not notice the end of its lease. Stop its process instead.</source>
+        <translation>此客户端还在另一个队列中等待，在那里它不会察觉租约已结束。请改为停止其进程。</translation>
+    </message>
 </context>
 <context>
     <name>LossText</name>
@@ -8183,6 +8193,20 @@ Lease %2, in decimal %3</source>
     <message>
         <source>Without keep-alives, a lease expires and its keys are deleted.</source>
         <translation>停止保活后，租约会过期，其键将被删除。</translation>
+    </message>
+    <message>
+        <source>Undo will be lost</source>
+        <translation>将无法撤销</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n v2 change(s) in %1</source>
+        <translation>
+            <numerusform>%1 中有 %n 项 v2 更改</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>After closing, these changes cannot be undone. Their previous values are not saved on this computer, and the v2 API has no history.</source>
+        <translation>关闭后将无法撤销这些更改。它们之前的值未保存在此计算机上，而 v2 API 没有历史记录。</translation>
     </message>
 </context>
 <context>
@@ -9768,8 +9792,58 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>%1%2</translation>
     </message>
     <message>
-        <source>Keys that another client has changed in the meantime were skipped. Check them, and try again.</source>
-        <translation>已跳过在此期间被其他客户端更改的键。请检查后重试。</translation>
+        <source>%1 was modified in the meantime.</source>
+        <translation>%1 在此期间已被修改。</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, so the change may or may not have happened. The keys are checked as soon as it answers again.</source>
+        <translation>集群没有响应，因此无法确定变更是否已生效。集群恢复响应后会立即检查这些键。</translation>
+    </message>
+    <message>
+        <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. Earlier writes may be gone. Check the keys, and select them again.</source>
+        <translation>已停止，因为集群的数据已被替换（例如从备份恢复）。之前的写入可能已丢失。请检查这些键并重新选择。</translation>
+    </message>
+    <message>
+        <source>The transaction is too large for this server.</source>
+        <translation>该事务对此服务器来说过大。</translation>
+    </message>
+    <message>
+        <source>The cluster answers again, so you can retry.</source>
+        <translation>集群已恢复响应，可以重试。</translation>
+    </message>
+    <message>
+        <source>A lease has ended.</source>
+        <translation>有租约已结束。</translation>
+    </message>
+    <message>
+        <source>Other clients keep writing these keys. Try again.</source>
+        <translation>其他客户端正在不断写入这些键。请重试。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %Ln other key(s) were modified in the meantime.</source>
+        <translation>
+            <numerusform>%1 和另外 %Ln 个键在此期间已被修改。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This user may not use the lease of %1, because that lease has other keys that the user may not write.</source>
+        <translation>此用户无权使用 %1 的租约，因为该租约还有此用户无权写入的其他键。</translation>
+    </message>
+    <message>
+        <source>This user may not write %1.</source>
+        <translation>此用户无权写入 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Written in %Ln batch(es), so other clients may see a partial result. If a batch fails, the earlier ones are not undone.</source>
+        <translation>
+            <numerusform>将分 %Ln 批写入，因此其他客户端可能看到部分结果。如果某一批失败，之前的批次不会撤销。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>及另外 %Ln 个</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -15025,6 +15099,26 @@ The certificate claims, without proof: %3</source>
         <source>The destination has changed, and has none of the keys that this copy wrote. It may have been restored from a backup. Start again with a new preview.</source>
         <translation>目标已发生变化，且不含此次复制写入的任何键。它可能已从备份恢复。请重新预览后再开始。</translation>
     </message>
+    <message>
+        <source>An existing directory keeps its own TTL, or none. To change that, use Set TTL on the Keys page.</source>
+        <translation>已存在的目录保留其自身的 TTL，或仍无 TTL。如需更改，请在“键”页面使用“设置 TTL”。</translation>
+    </message>
+    <message>
+        <source>Nothing was written.</source>
+        <translation>未写入任何内容。</translation>
+    </message>
+    <message>
+        <source>The transaction is too large for this server. Resume to write in batches. Other clients may then see a partial result.</source>
+        <translation>该事务对此服务器来说过大。继续即可分批写入，届时其他客户端可能看到部分结果。</translation>
+    </message>
+    <message>
+        <source>%1 was modified after the preview.</source>
+        <translation>%1 在预览之后被修改。</translation>
+    </message>
+    <message>
+        <source>Resume to write the other keys.</source>
+        <translation>继续即可写入其他键。</translation>
+    </message>
 </context>
 <context>
     <name>TunnelText</name>
@@ -17849,6 +17943,38 @@ Not available: %2</source>
         <source>The leader is not notified and may continue as if it were still the leader.</source>
         <translation>领导者不会收到通知，可能会继续以领导者身份运行。</translation>
     </message>
+    <message>
+        <source>It also revokes the client&apos;s lease. The client notices that at its next renewal at the earliest, and may keep working. If it is still running, stop it first.</source>
+        <translation>同时会吊销该客户端的租约。客户端最早在下一次续约时才会察觉，并且可能继续工作。如果它仍在运行，请先停止它。</translation>
+    </message>
+    <message>
+        <source>Loading attached keys…</source>
+        <translation>正在加载绑定的键…</translation>
+    </message>
+    <message>
+        <source>The keys of its lease could not be read. %1</source>
+        <translation>无法读取其租约的键。%1</translation>
+    </message>
+    <message>
+        <source>The lease has no other keys.</source>
+        <translation>该租约没有其他键。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Revoking the lease also deletes %Ln other key(s):</source>
+        <translation>
+            <numerusform>吊销该租约还会删除另外 %Ln 个键：</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Revoke Anyway</source>
+        <translation>仍然吊销</translation>
+    </message>
+    <message numerus="yes">
+        <source>Revoke and Delete %Ln Key(s)</source>
+        <translation>
+            <numerusform>吊销并删除 %Ln 个键</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BulkRunView</name>
@@ -17904,6 +18030,10 @@ Not available: %2</source>
     <message>
         <source>You can undo this now, or later on the Changes page.</source>
         <translation>可以立即撤销，也可以稍后在“变更”页面撤销。</translation>
+    </message>
+    <message>
+        <source>This user may not use its lease. To write it without, choose Stage in the preview.</source>
+        <translation>此用户无权使用它的租约。如需不带租约写入，请在预览中选择“暂存”。</translation>
     </message>
 </context>
 <context>
@@ -18154,6 +18284,55 @@ Not available: %2</source>
     <message>
         <source>This key is staged for deletion.</source>
         <translation>已暂存删除此键。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ChangeSetSheet</name>
+    <message>
+        <source>Remove Lease</source>
+        <translation>移除租约</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skip %Ln Key(s)</source>
+        <translation>
+            <numerusform>跳过 %Ln 个键</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Changed by another client: %1.</source>
+        <translation>已被其他客户端修改：%1。</translation>
+    </message>
+    <message>
+        <source>The lease has ended: %1.</source>
+        <translation>租约已结束：%1。</translation>
+    </message>
+    <message>
+        <source>Not writable for this user: %1.</source>
+        <translation>此用户无权写入：%1。</translation>
+    </message>
+    <message>
+        <source>The lease is not allowed for this user: %1. Without it, a key never expires.</source>
+        <translation>此用户无权使用租约：%1。没有租约的键永不过期。</translation>
+    </message>
+    <message>
+        <source>There is nothing left to write.</source>
+        <translation>已没有可写入的内容。</translation>
+    </message>
+    <message>
+        <source>Nothing can be written. Cancel, and look at the keys again.</source>
+        <translation>无法写入任何内容。请取消并重新查看这些键。</translation>
+    </message>
+    <message>
+        <source>To write the other keys, skip these first.</source>
+        <translation>要写入其他键，请先跳过这些键。</translation>
+    </message>
+    <message>
+        <source>Another client has changed this key during the review.</source>
+        <translation>其他客户端在你检查期间修改了此键。</translation>
+    </message>
+    <message>
+        <source>The lease of this key has ended.</source>
+        <translation>此键的租约已结束。</translation>
     </message>
 </context>
 <context>
@@ -20075,6 +20254,10 @@ Not available: %2</source>
         <source>empty directory</source>
         <translation>空目录</translation>
     </message>
+    <message>
+        <source>skipped: an existing directory keeps its TTL</source>
+        <translation>跳过：已存在的目录保留其 TTL</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CopyPage</name>
@@ -20476,6 +20659,14 @@ Not available: %2</source>
         <source>Choose Character Set…</source>
         <translation>选择字符集…</translation>
     </message>
+    <message>
+        <source>Not writable for this user: %1.</source>
+        <translation>此用户无权写入：%1。</translation>
+    </message>
+    <message>
+        <source>Will be applied in one transaction.</source>
+        <translation>将在一个事务中应用。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CredentialView</name>
@@ -20682,6 +20873,28 @@ Not available: %2</source>
         <translation>从 %1 删除 1 个键？
 
 %2</translation>
+    </message>
+    <message>
+        <source>Skipped, because this user may not write them:</source>
+        <translation>因此用户无权写入而跳过：</translation>
+    </message>
+    <message>
+        <source>Deleted:</source>
+        <translation>将删除：</translation>
+    </message>
+    <message numerus="yes">
+        <source>This user may not write %Ln of the keys.</source>
+        <translation>
+            <numerusform>此用户无权写入其中 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Will be applied in one transaction. If a key changes in the meantime, nothing is deleted.</source>
+        <translation>将在一个事务中应用。如果期间有键被修改，则不会删除任何内容。</translation>
+    </message>
+    <message>
+        <source>Keys may be deleted in batches. Other clients may then see a partial result.</source>
+        <translation>键可能会分批删除，届时其他客户端可能看到部分结果。</translation>
     </message>
 </context>
 <context>
@@ -22258,6 +22471,14 @@ Not available: %2</source>
     <message>
         <source>Stop Editing There</source>
         <translation>停止外部编辑</translation>
+    </message>
+    <message>
+        <source>The file is not encrypted, and only you can read it. It is removed when you close the connection. Your editor may keep its own copies.</source>
+        <translation>该文件未加密，只有你能读取。关闭连接时，它会被删除。你的编辑器可能会保留自己的副本。</translation>
+    </message>
+    <message>
+        <source>Opened a read-only copy of this version.</source>
+        <translation>已打开此版本的只读副本。</translation>
     </message>
 </context>
 <context>
@@ -25167,6 +25388,14 @@ Not available: %2</source>
         <source>versions, restore a value, revert a change</source>
         <translation>版本, 恢复值, 回退变更</translation>
     </message>
+    <message>
+        <source>The value of this version is unavailable. Select another version.</source>
+        <translation>此版本的值不可用。请选择其他版本。</translation>
+    </message>
+    <message>
+        <source>Select at most %1 rows, or their folder.</source>
+        <translation>请最多选择 %1 行，或选择它们所在的文件夹。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyCopier</name>
@@ -25279,6 +25508,10 @@ Not available: %2</source>
     <message>
         <source>Nothing was copied: the value of this version is unavailable</source>
         <translation>未复制任何内容：此版本的值不可用</translation>
+    </message>
+    <message>
+        <source>Copying… The clipboard is empty until this is done.</source>
+        <translation>正在复制… 完成之前剪贴板为空。</translation>
     </message>
 </context>
 <context>
@@ -26249,6 +26482,10 @@ Not available: %2</source>
         <source>Keep-alive stopped. %1</source>
         <translation>保活已停止。%1</translation>
     </message>
+    <message>
+        <source>These keys do not fit in one transaction, so the change is staged. Apply it on the Changes page.</source>
+        <translation>这些键无法放入一个事务，因此变更已暂存。请在“变更”页面应用。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LeasesWorkspace</name>
@@ -26496,10 +26733,6 @@ Not available: %2</source>
     <message>
         <source>%1 is no longer attached to this lease.</source>
         <translation>%1 已不再绑定此租约。</translation>
-    </message>
-    <message>
-        <source>Recreated %1.</source>
-        <translation>已重新创建 %1。</translation>
     </message>
     <message>
         <source>Lease ID copied</source>
@@ -27240,10 +27473,6 @@ Not available: %2</source>
         <translation>只有拥有此键的应用才能参与。</translation>
     </message>
     <message>
-        <source>This key does not belong to a lock client. Use Show Key to inspect it.</source>
-        <translation>此键不属于该锁的客户端。请用“查看键”检查。</translation>
-    </message>
-    <message>
         <source>All observers of the election get the new value. This window stays the leader.</source>
         <translation>所有观察此选举的客户端都会收到新值。本窗口仍是 Leader。</translation>
     </message>
@@ -27262,6 +27491,18 @@ Not available: %2</source>
     <message>
         <source>Fill in the field first.</source>
         <translation>请先填写此项。</translation>
+    </message>
+    <message>
+        <source>Deleted %1 and revoked its lease.</source>
+        <translation>已删除 %1 并吊销其租约。</translation>
+    </message>
+    <message>
+        <source>%1 was deleted, but its client may not notice until you revoke its lease.</source>
+        <translation>已删除 %1，但在吊销其租约之前，其客户端可能不会察觉。</translation>
+    </message>
+    <message>
+        <source>Revoke Lease…</source>
+        <translation>吊销租约…</translation>
     </message>
 </context>
 <context>
@@ -29268,6 +29509,14 @@ Not available: %2</source>
         <source>Enter a key of the type %1, as the table shows it.</source>
         <translation>请按表格中的显示方式输入 %1 类型的键。</translation>
     </message>
+    <message>
+        <source>Enter a name first. “%1” was only prefilled.</source>
+        <translation>请先输入名称。“%1”只是预填的内容。</translation>
+    </message>
+    <message>
+        <source>Use This Name</source>
+        <translation>使用此名称</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NoKeysNotice</name>
@@ -30571,16 +30820,20 @@ Not available: %2</source>
         <translation>重新创建</translation>
     </message>
     <message>
-        <source>The keys get a new lease that is not kept alive. Existing keys are skipped.</source>
-        <translation>这些键将绑定不保活的新租约。已存在的键会被跳过。</translation>
-    </message>
-    <message>
-        <source>The keys will not expire. Existing keys are skipped.</source>
-        <translation>这些键不会过期。已存在的键会被跳过。</translation>
-    </message>
-    <message>
         <source>Keys of locks and elections are left out, because nobody holds them any more.</source>
         <translation>锁和选举的键不会重建，因为已无人持有。</translation>
+    </message>
+    <message>
+        <source>The keys get a new lease that is not kept alive.</source>
+        <translation>这些键将获得一个不会自动续期的新租约。</translation>
+    </message>
+    <message>
+        <source>The keys will not expire.</source>
+        <translation>这些键不会过期。</translation>
+    </message>
+    <message>
+        <source>Recreated %1.</source>
+        <translation>已重新创建 %1。</translation>
     </message>
 </context>
 <context>
@@ -31440,6 +31693,14 @@ Not available: %2</source>
     <message>
         <source>Will be applied in one transaction.</source>
         <translation>将在一个事务中应用。</translation>
+    </message>
+    <message>
+        <source>This user may not write these:</source>
+        <translation>此用户无权写入这些键：</translation>
+    </message>
+    <message>
+        <source>If a key changes in the meantime, nothing is written. Existing keys are never overwritten.</source>
+        <translation>如果期间有键被修改，则不会写入任何内容。现有的键绝不会被覆盖。</translation>
     </message>
 </context>
 <context>
@@ -32390,12 +32651,6 @@ Not available: %2</source>
 </context>
 <context>
     <name>etcdscope::RestoreSheet</name>
-    <message numerus="yes">
-        <source>and %Ln more</source>
-        <translation>
-            <numerusform>及另外 %Ln 个</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 in %2</source>
         <comment>what is done, the connection</comment>
@@ -33701,6 +33956,21 @@ Not available: %2</source>
         <source>This endpoint now has different data, for example because the cluster was restored from a backup. The keys were reloaded. Compare your unsaved edits before you save them.</source>
         <translation>此端点的数据已经不同，例如集群从备份恢复过。已重新加载键。保存未保存的编辑之前，请先比较。</translation>
     </message>
+    <message>
+        <source>A different cluster answered at %1 during a write, so this tab became read-only. Check the load balancer or proxy before you allow writing again.</source>
+        <translation>写入期间，%1 上响应的是另一个集群，因此此标签页已变为只读。再次允许写入前，请检查负载均衡器或代理。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 %n key(s) may have been changed in that cluster: %2</source>
+        <comment>message, count, names</comment>
+        <translation>
+            <numerusform>%1该集群中可能有 %n 个键已被更改：%2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy Names</source>
+        <translation>复制名称</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SessionStatus</name>
@@ -34760,6 +35030,14 @@ Not available: %2</source>
     <message>
         <source>Accept Mine</source>
         <translation>采用我的</translation>
+    </message>
+    <message>
+        <source>That includes the deletion of a key that has the same value, and may be its last copy.</source>
+        <translation>其中包括对一个键的删除，该键具有相同的值，可能是此值的最后一个副本。</translation>
+    </message>
+    <message>
+        <source>Stage Without Lease</source>
+        <translation>不带租约暂存</translation>
     </message>
 </context>
 <context>
@@ -36025,6 +36303,10 @@ Not available: %2</source>
     <message>
         <source>Keep-alive stopped: its TTL was removed.</source>
         <translation>保活已停止：它的 TTL 已被移除。</translation>
+    </message>
+    <message>
+        <source>etcd reports only the time left. To refresh, enter the whole TTL.</source>
+        <translation>etcd 只报告剩余时间。要刷新，请输入完整的 TTL。</translation>
     </message>
 </context>
 <context>
@@ -37370,6 +37652,14 @@ Not available: %2</source>
     <message>
         <source>Reading the previous values from etcd&apos;s history…</source>
         <translation>正在从 etcd 的历史中读取旧值…</translation>
+    </message>
+    <message>
+        <source>The keys that the change created are kept, because they may hold the last copy of a deleted value. You can undo each by itself in Change History.</source>
+        <translation>此变更创建的键已保留，因为它们可能保存着某个已删除值的最后一个副本。可以在“变更历史”中逐个撤销。</translation>
+    </message>
+    <message>
+        <source>Where the previous value of a renamed key is gone, the key is renamed back with the value of its new name.</source>
+        <translation>如果已重命名的键的旧值已丢失，则会带着新名称下的值改回原名。</translation>
     </message>
 </context>
 <context>
