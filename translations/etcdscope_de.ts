@@ -16522,6 +16522,13 @@ Exit-Status: 0, oder 2 nach einem Fehler oder bei unvollständiger Eingabe.</tra
     </message>
 </context>
 <context>
+    <name>WaiterText</name>
+    <message>
+        <source>A client waits for a lock or an election with %1. It would not notice that this key is gone, and could become a second holder or leader. Stop its process instead.</source>
+        <translation>Mit %1 wartet ein Client auf eine Sperre oder eine Wahl. Er würde nicht bemerken, dass dieser Schlüssel fehlt, und könnte ein zweiter Inhaber oder Leader werden. Beenden Sie stattdessen seinen Prozess.</translation>
+    </message>
+</context>
+<context>
     <name>Wal</name>
     <message>
         <source>Reading the files: %1%</source>
@@ -18492,16 +18499,20 @@ Nicht verfügbar: %2</translation>
         <translation>Es kann nichts geschrieben werden. Brechen Sie ab und sehen Sie sich die Schlüssel erneut an.</translation>
     </message>
     <message>
-        <source>To write the other keys, skip these first.</source>
-        <translation>Überspringen Sie diese Schlüssel, um die übrigen zu schreiben.</translation>
-    </message>
-    <message>
         <source>Another client has changed this key during the review.</source>
         <translation>Ein anderer Client hat diesen Schlüssel während der Prüfung geändert.</translation>
     </message>
     <message>
         <source>The lease of this key has ended.</source>
         <translation>Die Lease dieses Schlüssels ist beendet.</translation>
+    </message>
+    <message>
+        <source>Skipped: %1.</source>
+        <translation>Übersprungen: %1.</translation>
+    </message>
+    <message>
+        <source>To write the other keys, skip those that are named below.</source>
+        <translation>Um die übrigen Schlüssel zu schreiben, überspringen Sie die unten genannten.</translation>
     </message>
 </context>
 <context>
@@ -21085,12 +21096,12 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Will be applied in one transaction. If a key changes in the meantime, nothing is deleted.</source>
-        <translation>Wird in einer Transaktion angewendet. Ändert sich inzwischen ein Schlüssel, wird nichts gelöscht.</translation>
-    </message>
-    <message>
         <source>Keys may be deleted in batches. Other clients may then see a partial result.</source>
         <translation>Die Schlüssel werden möglicherweise in Teilen gelöscht. Andere Clients können dann ein Teilergebnis sehen.</translation>
+    </message>
+    <message>
+        <source>The keys are deleted in one transaction, and only if none has changed meanwhile.</source>
+        <translation>Die Schlüssel werden in einer Transaktion gelöscht, und nur, wenn sich inzwischen keiner geändert hat.</translation>
     </message>
 </context>
 <context>

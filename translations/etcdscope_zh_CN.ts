@@ -16371,6 +16371,13 @@ Exit status: 0, or 2 after an error or if the input is incomplete.</source>
     </message>
 </context>
 <context>
+    <name>WaiterText</name>
+    <message>
+        <source>A client waits for a lock or an election with %1. It would not notice that this key is gone, and could become a second holder or leader. Stop its process instead.</source>
+        <translation>有客户端正通过 %1 等待锁或选举。它不会察觉此键已消失，可能成为第二个持有者或 Leader。请改为停止它的进程。</translation>
+    </message>
+</context>
+<context>
     <name>Wal</name>
     <message>
         <source>Reading the files: %1%</source>
@@ -18323,16 +18330,20 @@ Not available: %2</source>
         <translation>无法写入任何内容。请取消并重新查看这些键。</translation>
     </message>
     <message>
-        <source>To write the other keys, skip these first.</source>
-        <translation>要写入其他键，请先跳过这些键。</translation>
-    </message>
-    <message>
         <source>Another client has changed this key during the review.</source>
         <translation>其他客户端在你检查期间修改了此键。</translation>
     </message>
     <message>
         <source>The lease of this key has ended.</source>
         <translation>此键的租约已结束。</translation>
+    </message>
+    <message>
+        <source>Skipped: %1.</source>
+        <translation>已跳过：%1。</translation>
+    </message>
+    <message>
+        <source>To write the other keys, skip those that are named below.</source>
+        <translation>要写入其他键，请跳过下面列出的键。</translation>
     </message>
 </context>
 <context>
@@ -20889,12 +20900,12 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Will be applied in one transaction. If a key changes in the meantime, nothing is deleted.</source>
-        <translation>将在一个事务中应用。如果期间有键被修改，则不会删除任何内容。</translation>
-    </message>
-    <message>
         <source>Keys may be deleted in batches. Other clients may then see a partial result.</source>
         <translation>键可能会分批删除，届时其他客户端可能看到部分结果。</translation>
+    </message>
+    <message>
+        <source>The keys are deleted in one transaction, and only if none has changed meanwhile.</source>
+        <translation>这些键将在一个事务中删除，且仅在期间没有键被修改时才会删除。</translation>
     </message>
 </context>
 <context>

@@ -23,6 +23,8 @@ etcdscope_room(
   observedlock.h
   ttlleaderkeys.cpp
   ttlleaderkeys.h
+  waitingkey.cpp
+  waitingkey.h
   USES
   base
   kubernetes

@@ -27,6 +27,7 @@ etcdscope_room(
   query
   edit
   preferences
+  coordination
   replace
   transfer
   session

@@ -2,10 +2,12 @@
 #include "ui/keybulk/deletesheet.h"
 
 #include "core/base/printable.h"
+#include "core/coordination/waitingkey.h"
 #include "core/edit/bulk/bulkdelete.h"
 #include "core/edit/guard/writevalidation.h"
 #include "core/preferences/preferences.h"
 #include "core/query/batchmatcher.h"
+#include "core/store/lockrecipe.h"
 #include "core/transfer/copiedkeys.h"
 #include "ui/keybulk/bulktext.h"
 #include "ui/keybulk/samplerows.h"
@@ -15,6 +17,7 @@
 #include "ui/text/pendingtext.h"
 #include "ui/text/query/querysentences.h"
 #include "ui/text/storetext.h"
+#include "ui/text/waitertext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
@@ -126,6 +129,7 @@ void DeleteSheet::reset(const std::optional<SingleKey> &single)
 {
     m_single = single;
     m_readingKey.cancel();
+    m_findingWaiter.cancel();
     setObjectName(single ? QStringLiteral("deleteQuestion") : QStringLiteral("deleteSheet"));
     m_sampleFrame->setVisible(!single);
     m_message->dismiss();
@@ -157,7 +161,21 @@ void DeleteSheet::showKeyFacts(const std::optional<Entry> &entry)
     m_facts->setText(facts.join(QLatin1Char('\n')));
     m_undoNote->setWriteSize(entry ? Journal::bytesFor(key.size(), entry->value.size(), 0) : 0);
     m_undoNote->checkValues(entry ? 1 : 0, [entry](quint32) { return *entry; });
+    if (entry && m_keys.leases() && hasShapeOf(LockRecipe::Etcd, key, entry->lease.idIfKnown()))
+        refuseIfWaiting(*entry);
     nameButton();
+}
+
+void DeleteSheet::refuseIfWaiting(const Entry &entry)
+{
+    m_single->objection = tr("Loading…");
+    m_findingWaiter = findWaitingKey(m_keys.store(), *m_keys.leases(), {entry});
+    m_findingWaiter.then(this, [this](const Result<QByteArray> &key) {
+        m_single->objection.clear();
+        if (!key->isEmpty())
+            refuseKey(waiterText(*key));
+        nameButton();
+    });
 }
 
 void DeleteSheet::refuseKey(const QString &reason)
@@ -389,8 +407,7 @@ QString DeleteSheet::factsText() const
                     "hidden keys (names starting with “_”), which cannot be restored.")
                      .arg(at);
     else if (m_terms.allOrNothing)
-        facts +=
-            tr("Will be applied in one transaction. If a key changes in the meantime, nothing is deleted.");
+        facts += tr("The keys are deleted in one transaction, and only if none has changed meanwhile.");
     else if (plan->size() > 1)
         facts += tr("Keys that change in the meantime are skipped.");
     if (plan->hasUnknownLeases())
@@ -428,7 +445,7 @@ bool DeleteSheet::isUnread() const
 void DeleteSheet::nameButton()
 {
     const bool isReady = m_preview && m_preview->state() == BulkPreview::State::Ready;
-    m_stage->setEnabled(m_single ? m_single->entry.has_value()
+    m_stage->setEnabled(m_single ? m_single->entry && m_single->objection.isEmpty()
                                  : isReady && m_preview->fitsJournal() && m_preview->plan()->size() > 0);
     confirmButton().setText(hasProblems() ? tr("Delete Anyway")
                             : isReady && m_terms.writable

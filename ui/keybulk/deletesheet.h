@@ -67,6 +67,7 @@ private:
 
     void reset(const std::optional<SingleKey> &single);
     void showKeyFacts(const std::optional<Entry> &entry);
+    void refuseIfWaiting(const Entry &entry);
     void refuseKey(const QString &reason);
     void stage();
     void read();
@@ -91,6 +92,7 @@ private:
     qint64 m_forbidden = 0;            // keys of the plan that the user may not write
     std::optional<SingleKey> m_single; // after presentKey(); there is no preview then
     Call<ReadResult> m_readingKey;
+    Call<QByteArray> m_findingWaiter;
     MessageBar *m_message;
     QLabel *m_boundary;
     QProgressBar *m_progress;

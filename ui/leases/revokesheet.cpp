@@ -2,14 +2,17 @@
 #include "ui/leases/revokesheet.h"
 
 #include "core/base/chained.h"
+#include "core/coordination/waitingkey.h"
 #include "core/edit/guard/writevalidation.h"
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
+#include "core/store/lockrecipe.h"
 #include "ui/leases/leasekeytable.h"
 #include "ui/leases/leasetext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
+#include "ui/text/waitertext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
@@ -104,11 +107,25 @@ void RevokeSheet::showKeys(const LeaseContents &contents)
              !lease->clock.isRunningOut())
         m_owner->setText(tr("Its owner is still running and may write the keys again. To take a server out "
                             "of service, stop its process."));
+
+    const auto isLockKey = [](const Entry &entry) {
+        return hasShapeOf(LockRecipe::Etcd, entry.key, entry.lease.idIfKnown());
+    };
+    if (std::ranges::none_of(contents.entries, isLockKey))
+        return;
+    m_refusal = tr("Loading attached keys…");
+    m_findingWaiter = findWaitingKey(m_link.keys().store(), *m_link.leases(), contents.entries);
+    m_findingWaiter.then(this, [this](const Result<QByteArray> &key) {
+        m_refusal = key->isEmpty() ? QString() : waiterText(*key);
+        if (!key->isEmpty())
+            m_owner->setText(m_refusal);
+        check();
+    });
 }
 
 QString RevokeSheet::objection() const
 {
-    return m_keys->contents().id == 0 ? m_facts->text() : QString();
+    return m_keys->contents().id == 0 ? m_facts->text() : m_refusal;
 }
 
 void RevokeSheet::confirm()

@@ -42,6 +42,8 @@ private:
     UndoNote *m_undoNote;
     ConfirmationField *m_confirmation;
     Call<LeaseContents> m_reading;
+    Call<QByteArray> m_findingWaiter;
+    QString m_refusal;
 };
 
 /// Asks with a RevokeSheet, revokes the lease, and says what became of it. If the lease has got further keys

@@ -134,6 +134,8 @@ etcdscope_room(
   usage/culpritsentence.cpp
   usage/usagesentences.cpp
   usage/usagesentences.h
+  waitertext.cpp
+  waitertext.h
   USES
   base
   apps

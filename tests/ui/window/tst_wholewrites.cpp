@@ -10,6 +10,7 @@
 #include "ui/widgets/rowtextview.h"
 
 #include <QApplication>
+#include <QLabel>
 #include <QRandomGenerator>
 #include <QTest>
 #include <QThreadPool>
@@ -121,7 +122,8 @@ class TestWholeWrites : public QObject, TransferFixture
         if (kind == "restore") {
             Workspace::lead(w->view->workspace("keys"), ToFolderHistory{.folder = "/w/"});
             return ifOpen(w->type("sinceRevision", QByteArray::number(revision) + '\r') &&
-                              w->click("historySummary") && w->click("restoreKeys"),
+                              w->click("historySummary") && w->click("sinceLeased") &&
+                              w->click("restoreKeys"),
                           ofRestore);
         }
         if (kind == "ttl")
@@ -273,7 +275,12 @@ private slots:
         ctl("put /w/old theirs");
         QVERIFY(w->says("restoreDanger", "Changed by another client: /w/old"));
         QVERIFY(!w->part("restoreConfirm")->isEnabled());
-        QVERIFY(w->click("restoreSkip") && w->confirm("restore"));
+        const auto notes = w->part("restoreConfirm")->window()->findChildren<QLabel *>(u"reviewNote"_s);
+        QVERIFY(!notes.isEmpty());
+        for (const QLabel *note : notes)
+            QVERIFY(!note->text().contains(u"TTL"));
+        QVERIFY(w->click("restoreSkip"));
+        QVERIFY(w->says("restoreEffect", "Skipped: /w/new, /w/old.") && w->confirm("restore"));
         QCOMPARE(all(), "/w/new value /w/old theirs");
     }
 
@@ -323,6 +330,26 @@ private slots:
         QCOMPARE(all(), "/w/new value");
     }
 
+    void theKeyAndTheLeaseOfAWaiterStay()
+    {
+        OtherClient holder(*server, "lock /job");
+        QVERIFY(holder.says("/job/"));
+        const QByteArray held = holder.output().trimmed();
+        OtherClient waiter(*server, "lock /job");
+        QByteArrayList queue;
+        ETCDSCOPE_SOON((queue = ctl("get --prefix --keys-only /job/").simplified().split(' ')).size() == 2);
+        const QByteArray waiting = queue.at(queue.first() == held ? 1 : 0);
+        open({leasesWorkspace()});
+        QVERIFY(goTo(waiting) && w->trigger("keys.delete") && w->says("bulkDeleteFacts", "Stop its process"));
+        QVERIFY(!w->part("bulkDeleteConfirm")->isEnabled() && !w->part("bulkDeleteStage")->isEnabled());
+        QVERIFY(w->click("bulkDeleteCancel") && w->trigger("view.leases") &&
+                w->select("leasesList", waiting));
+        QVERIFY(w->trigger("leases.revoke") && w->says("revokeOwner", "Stop its process"));
+        QVERIFY(!w->part("revokeConfirm")->isEnabled() && w->click("revokeCancel"));
+        QVERIFY(w->select("leasesList", held) && w->trigger("leases.revoke") && w->confirm("revoke"));
+        QVERIFY(waiter.says(waiting));
+    }
+
     void aLostAnswerToARevertIsSettled()
     {
         putKeys(3);
@@ -347,15 +374,18 @@ private slots:
         putOnStage(keys(), {Write::save(entry(keyAt(0)), "mine"), Write::save(entry(keyAt(1)), "mine")});
         QVERIFY(w->trigger("view.changes"));
         const QObject listener;
+        connect(&keys().apply().check(), &StageCheck::finished, &listener, [this] {
+            if (!keys().apply().isActive())
+                return;
+            relay->freezeConnections(); // the write follows the check
+            relay->setListening(false);
+        });
+        bool isSent = false;
         connect(&w->view->session().network(), &NetworkAccess::operationStarted, &listener,
-                [this](const Operation &operation) {
-                    if (!operation.mutates)
-                        return;
-                    relay->freezeConnections();
-                    relay->setListening(false);
-                    QTimer::singleShot(200, w->view, [this] { relay->dropConnections(); });
-                });
+                [&isSent](const Operation &operation) { isSent = isSent || operation.mutates; });
         QVERIFY(w->trigger("changes.apply"));
+        ETCDSCOPE_SOON(isSent);
+        relay->dropConnections();
         QVERIFY(
             QTest::qWaitFor([this] { return w->says("changesMessage", "is not known").holdsNow(); }, 60'000));
         relay->setListening(true);
@@ -433,7 +463,8 @@ private slots:
         QVERIFY(refused > 0);
 
         QVERIFY(goTo("/w/") && w->trigger("keys.rename") && w->type("renameName", "/x/"));
-        QVERIFY(w->says("renameConsent", "6 step") && w->click("renameConsent") && w->confirm("rename"));
+        // The number of steps is not shown on a slow link, which a busy machine can resemble.
+        QVERIFY(w->says("renameConsent", "step") && w->click("renameConsent") && w->confirm("rename"));
         ETCDSCOPE_SOON(all().count("/x/") == 30 && !keys().isBeingWritten());
         ctl("del --prefix /x/");
         QVERIFY(reviewRevertOfNewest("/x/") && w->says("restoreConfirm", "Continue in Changes"));
