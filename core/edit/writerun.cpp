@@ -214,7 +214,7 @@ void WriteRun::pump()
             return;
     }
     if (m_flights.empty() && m_onlyReads && progress() < total())
-        rest(State::Stopped);
+        rest(m_error && m_error->kind == ErrorKind::ReadOnly ? State::Failed : State::Stopped);
     else if (m_flights.empty() && !runLast())
         rest(State::Finished);
 }
@@ -371,6 +371,11 @@ void WriteRun::refused(Flight *flight, const Error &error)
     } else if (error.mayPass()) {
         m_again.push_back(std::move(batch));
         waitAndRetry(error);
+    } else if (error.kind == ErrorKind::ReadOnly && (!m_flights.empty() || count(Outcome::Unknown) > 0)) {
+        // The cluster can still answer the other batches, so the run fails only when it knows their outcomes.
+        m_again.push_back(std::move(batch));
+        m_error = error;
+        m_onlyReads = true;
     } else if (error.concernsAll() ||
                (m_persistence == Persistence::AllOrNothing && error.kind != ErrorKind::TooLarge)) {
         m_again.push_back(std::move(batch));
