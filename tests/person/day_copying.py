@@ -124,7 +124,7 @@ def copy_a_key_from_its_menu(me):
 def copy_a_value(me, value):
     me.has("from", VALUES[value])
     me.selects("from")
-    me.copies("Copy Value")
+    me.copies("Copy Value", may_be_empty=not VALUES[value])
     assert me.desk.clipboard() == VALUES[value].encode(), me.desk.clipboard()
 
 

@@ -218,12 +218,13 @@ class Person:
         self.sees("Search commands, keys and connections")
         self.types("Keys " + action.rstrip("…"))
 
-    def copies(self, action):
+    def copies(self, action, may_be_empty=False):
         """Runs an action that copies, and waits until there is something to paste."""
         self.somebody_copies("what was there before")
         self.calls(action)
         # The clipboard is empty while a value is read.
-        wait_until(lambda: self.desk.clipboard() not in (b"what was there before", b""), f"{action} copies nothing")
+        unfinished = [b"what was there before"] + ([] if may_be_empty else [b""])
+        wait_until(lambda: self.desk.clipboard() not in unfinished, f"{action} copies nothing")
 
     def somebody_copies(self, text):
         """Another program puts this on the clipboard."""
