@@ -1,101 +1,3 @@
-# The subcommands, and what they share with the window. tests/layers keeps them free of QtGui.
-etcdscope_room(
-  verbs
-  SOURCES
-  common/commandline.cpp
-  common/commandline.h
-  common/connectionnames.cpp
-  common/connectionnames.h
-  common/filekind.cpp
-  common/filekind.h
-  common/language.cpp
-  common/language.h
-  common/processstart.cpp
-  common/processstart.h
-  verbs/check.cpp
-  verbs/cliprogram.cpp
-  verbs/cliprogram.h
-  verbs/console.cpp
-  verbs/console.h
-  verbs/diff.cpp
-  verbs/endpointagreement.cpp
-  verbs/endpointagreement.h
-  verbs/exclusions.cpp
-  verbs/exclusions.h
-  verbs/find.cpp
-  verbs/find.h
-  verbs/findfields.cpp
-  verbs/findfields.h
-  verbs/findtext.cpp
-  verbs/findtext.h
-  verbs/get.cpp
-  verbs/inputaccount.cpp
-  verbs/inputaccount.h
-  verbs/inputfiles.cpp
-  verbs/inputfiles.h
-  verbs/keyinput.cpp
-  verbs/keyinput.h
-  verbs/keyverbs.cpp
-  verbs/keyverbs.h
-  verbs/manifests.cpp
-  verbs/report.cpp
-  verbs/reportsaving.cpp
-  verbs/reportsaving.h
-  verbs/sourceoptions.cpp
-  verbs/sourceoptions.h
-  verbs/spool.cpp
-  verbs/spool.h
-  verbs/streams.cpp
-  verbs/streams.h
-  verbs/streamswindows.cpp
-  verbs/streamswindows.h
-  verbs/terminal.cpp
-  verbs/terminal.h
-  verbs/terminalsecrets.cpp
-  verbs/terminalsecrets.h
-  verbs/terminaltext.cpp
-  verbs/terminaltext.h
-  verbs/terminalwindows.cpp
-  verbs/usage.cpp
-  verbs/usageoutput.cpp
-  verbs/usageoutput.h
-  verbs/verbs.cpp
-  verbs/verbs.h
-  verbs/verbsource.cpp
-  verbs/verbsource.h
-  verbs/wal.cpp
-  verbs/waloutput.cpp
-  verbs/waloutput.h
-  USES
-  base
-  apps
-  cluster
-  commands
-  datadir
-  edit
-  history
-  keychain
-  keys
-  logs
-  net
-  objects
-  preferences
-  profiles
-  query
-  session
-  snapshot
-  store
-  text
-  transfer
-  tunnel
-  usage
-  validation
-  values
-  ui_text
-  LIBRARIES
-  OpenSSL::Crypto
-  Qt6::Network)
-
 # The rest of the program but main(), so that tests can use it.
 add_library(
   etcdscope_app STATIC
@@ -202,76 +104,21 @@ add_library(
   window/theme.h
   window/userdefinitions.cpp
   window/userdefinitions.h)
+get_property(modules GLOBAL PROPERTY ETCDSCOPE_MODULES)
 target_link_libraries(
   etcdscope_app
   PRIVATE etcdscope_options
-          etcdscope_base
-          etcdscope_text
-          etcdscope_kubernetes
-          etcdscope_values
-          etcdscope_net
-          etcdscope_rpc
-          etcdscope_v2
-          etcdscope_store
-          etcdscope_snapshot
-          etcdscope_datadir
-          etcdscope_keys
-          etcdscope_query
-          etcdscope_edit
-          etcdscope_apps
-          etcdscope_history
-          etcdscope_transfer
-          etcdscope_objects
-          etcdscope_coordination
-          etcdscope_cluster
-          etcdscope_preferences
-          etcdscope_tunnel
-          etcdscope_profiles
-          etcdscope_session
-          etcdscope_usage
-          etcdscope_diagnosis
-          etcdscope_logs
-          etcdscope_timeline
-          etcdscope_keychain
-          etcdscope_playground
-          etcdscope_models
-          etcdscope_widgets
-          etcdscope_ui_workspace
-          etcdscope_ui_text
-          etcdscope_ui_datadir
-          etcdscope_ui_query
-          etcdscope_ui_values
-          etcdscope_ui_review
-          etcdscope_ui_keytree
-          etcdscope_ui_keylist
-          etcdscope_ui_keyeditor
-          etcdscope_ui_keys
-          etcdscope_ui_leases
-          etcdscope_ui_locks
-          etcdscope_ui_watch
-          etcdscope_ui_changes
-          etcdscope_ui_transfer
-          etcdscope_ui_report
-          etcdscope_ui_cluster
-          etcdscope_ui_timeline
-          etcdscope_ui_usage
-          etcdscope_ui_access
-          etcdscope_ui_connections
-          etcdscope_ui_settings
-          etcdscope_ui_help
-          etcdscope_ui_window
-          etcdscope_verbs
+          ${modules}
           OpenSSL::Crypto
           Qt6::Core
           Qt6::Gui
           Qt6::Network
           Qt6::Widgets
           $<$<BOOL:${ETCDSCOPE_FREEDESKTOP}>:Qt6::DBus>)
-etcdscope_quick_build(etcdscope_app)
+etcdscope_quick_build(etcdscope_app low)
 etcdscope_compile_together(etcdscope_app)
 
-set_source_files_properties(program.cpp verbs/cliprogram.cpp
-                            PROPERTIES COMPILE_DEFINITIONS ETCDSCOPE_VERSION="${PROJECT_VERSION}")
+set_source_files_properties(program.cpp PROPERTIES COMPILE_DEFINITIONS ETCDSCOPE_VERSION="${PROJECT_VERSION}")
 
 if(WIN32)
   etcdscope_windows_program()
@@ -294,7 +141,7 @@ else()
 
   add_executable(etcdscope-cli main.cpp)
   set_target_properties(etcdscope-cli PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}" AUTOMOC OFF AUTORCC OFF)
-  target_link_libraries(etcdscope-cli PRIVATE etcdscope_options etcdscope_verbs Qt6::Core)
+  target_link_libraries(etcdscope-cli PRIVATE etcdscope_options etcdscope_app_cli Qt6::Core)
 endif()
 target_compile_definitions(etcdscope-cli PRIVATE ETCDSCOPE_CLI)
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/cli/cliprogram.h"
 #include "app/program.h"
-#include "app/verbs/cliprogram.h"
 
 #ifdef _WIN32
 extern "C" {

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/program.h"
 
+#include "app/cli/streams.h"
+#include "app/cli/verbs.h"
 #include "app/common/commandline.h"
 #include "app/common/language.h"
 #include "app/common/processstart.h"
 #include "app/measure/measurement.h"
 #include "app/tabs/linksocket.h"
-#include "app/verbs/streams.h"
-#include "app/verbs/verbs.h"
 #include "app/window/application.h"
-#include "core/base/owneronly.h"
+#include "core/base/files/owneronly.h"
 #include "core/base/searchpath.h"
-#include "core/keychain/keychainsecretstore.h"
-#include "core/net/tlsidentity.h"
-#include "ui/settings/programsettings.h"
+#include "core/client/net/tls/tlsidentity.h"
+#include "core/connections/keychain/keychainsecretstore.h"
+#include "ui/window/settings/programsettings.h"
 
 #include <QApplication>
 #include <QByteArrayList>

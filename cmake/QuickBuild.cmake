@@ -52,9 +52,9 @@ target_include_directories(etcdscope_qttest SYSTEM
 target_compile_definitions(etcdscope_qttest INTERFACE QT_TESTLIB_LIB)
 target_link_libraries(etcdscope_qttest INTERFACE $<LINK_ONLY:Qt6::Test>)
 
-# Clang compiles much faster at -O0 than at -O1, and GCC does not. So with Clang, only the targets that
-# ETCDSCOPE_HOT_TARGETS names keep the optimisation of the preset.
-if(ETCDSCOPE_HOT_TARGETS AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+# Clang compiles much faster at -O0 than at -O1, and GCC does not. So with Clang, a module below
+# OPTIMISATION high can be left unoptimised. GCC only takes the low ones down to -Og.
+if(ETCDSCOPE_OPTIMISE_FROM STREQUAL "high" AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   set(ETCDSCOPE_MOSTLY_UNOPTIMISED ON)
 endif()
 
@@ -80,9 +80,9 @@ function(etcdscope_header_set name)
 endfunction()
 # Our own central headers instantiate many templates, which took half of the time of a batch. A change to one of them
 # rebuilds most of the program anyway. tests/layers reads the sources, so it still sees who includes what.
-set(OUR_BASE_HEADERS <deque> <set> <QFile> <QSet> <core/base/chained.h> <core/store/keystore.h>)
-set(OUR_CORE_HEADERS ${OUR_BASE_HEADERS} <QJsonArray> <QJsonDocument> <QJsonObject> <core/base/onworker.h>
-                     <core/edit/keyspace.h> <core/keys/keyindex.h>)
+set(OUR_BASE_HEADERS <deque> <set> <QFile> <QSet> <core/base/async/chained.h> <core/store/keystore.h>)
+set(OUR_CORE_HEADERS ${OUR_BASE_HEADERS} <QJsonArray> <QJsonDocument> <QJsonObject> <core/base/async/onworker.h>
+                     <core/edit/writes/keyspace.h> <core/keys/index/keyindex.h>)
 set(OUR_WIDGETS_HEADERS
     ${OUR_CORE_HEADERS}
     <QCheckBox>
@@ -90,8 +90,8 @@ set(OUR_WIDGETS_HEADERS
     <QHeaderView>
     <QPlainTextEdit>
     <QTreeView>
-    <core/preferences/preferences.h>
-    <core/session/session.h>
+    <core/values/preferences/preferences.h>
+    <core/connections/session/session.h>
     <ui/widgets/messagebar.h>
     <ui/workspace/pageframe.h>
     <ui/workspace/workspace.h>)
@@ -106,6 +106,8 @@ if(ETCDSCOPE_MOSTLY_UNOPTIMISED) # Clang refuses a set that was compiled at anot
   etcdscope_header_set(hot_headers OPTIMISED HEADERS ${CORE_HEADERS} ${OUR_BASE_HEADERS})
 endif()
 
+# etcdscope_quick_build(target [OPTIMISATION of a module])
+#
 # Gives a target the set that fits what it links, and our moc; to be called when all that it links is named.
 function(etcdscope_quick_build target)
   get_target_property(libraries ${target} LINK_LIBRARIES)
@@ -116,7 +118,7 @@ function(etcdscope_quick_build target)
   if("etcdscope_qttest" IN_LIST libraries)
     string(APPEND kind _tests)
   endif()
-  if(ETCDSCOPE_LESS_OPTIMISED AND target MATCHES "${ETCDSCOPE_LESS_OPTIMISED}")
+  if("${ARGN}" STREQUAL "low" AND NOT ETCDSCOPE_OPTIMISE_FROM STREQUAL "low")
     # At this level GCC takes the copy of an empty std::optional for a use of its value.
     target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Og;-Wno-maybe-uninitialized>")
   endif()
@@ -124,7 +126,7 @@ function(etcdscope_quick_build target)
   if(options MATCHES "-Og" AND TARGET etcdscope_less_${kind}_headers)
     string(PREPEND kind less_)
   endif()
-  if(ETCDSCOPE_MOSTLY_UNOPTIMISED AND target MATCHES "${ETCDSCOPE_HOT_TARGETS}")
+  if(ETCDSCOPE_MOSTLY_UNOPTIMISED AND "${ARGN}" STREQUAL "high")
     set(kind hot)
     set_property(GLOBAL APPEND PROPERTY ETCDSCOPE_OPTIMISED_MODULES ${target})
   elseif(ETCDSCOPE_MOSTLY_UNOPTIMISED)

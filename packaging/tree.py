@@ -169,7 +169,7 @@ def bundle(prefix, plugin_patterns=PLUGINS, from_the_system=FROM_THE_SYSTEM):
             sys.exit(f"package: Qt has no plugin {pattern}")
         copies |= {prefix / "plugins" / file.relative_to(plugins): file for file in found}
     copies[prefix / "lib/libssl.so.3"] = Path(qt["QT_INSTALL_LIBS"], "libssl.so.3")  # Qt loads it by name
-    # The ciphers of old PKCS#12 files; see core/net/tlspkcs12.cpp.
+    # The ciphers of old PKCS#12 files; see core/client/net/tls/tlspkcs12.cpp.
     copies[prefix / "lib/etcdscope-ossl/legacy.so"] = Path(qt["QT_INSTALL_LIBS"], "ossl-modules/legacy.so")
     programs = list((prefix / "bin").iterdir())
     unread = [*programs, *copies.values()]

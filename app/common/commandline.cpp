@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/common/commandline.h"
 
-#include "app/verbs/verbs.h"
-#include "core/base/filepaths.h"
+#include "app/cli/verbs.h"
+#include "core/base/files/filepaths.h"
 #include "core/base/printable.h"
-#include "core/net/endpointcandidates.h"
-#include "core/net/etcdlink.h"
-#include "core/net/pathprefix.h"
-#include "core/profiles/addresslist.h"
+#include "core/client/net/endpoints/endpointcandidates.h"
+#include "core/client/net/endpoints/etcdlink.h"
+#include "core/client/net/endpoints/pathprefix.h"
+#include "core/connections/profiles/addresslist.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

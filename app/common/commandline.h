@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/livefeed.h"
-#include "core/net/endpointset.h"
-#include "core/net/transport.h"
-#include "core/profiles/profile.h"
+#include "core/client/net/endpoints/endpointset.h"
+#include "core/client/net/transport.h"
+#include "core/connections/profiles/profile.h"
+#include "core/keys/feed/livefeed.h"
 #include "ui/text/themechoice.h"
 
 #include <QByteArray>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/common/connectionnames.h"
 
-#include "core/net/unixendpoint.h"
-#include "core/session/session.h"
+#include "core/client/net/endpoints/unixendpoint.h"
+#include "core/connections/session/session.h"
 #include "ui/text/connections/profiletext.h"
 
 #include <QCryptographicHash>

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/common/filekind.h"
 
+#include "core/analysis/datadir/storedfiles.h"
+#include "core/analysis/logs/logfile.h"
 #include "core/base/error.h"
-#include "core/datadir/storedfiles.h"
-#include "core/logs/logfile.h"
-#include "core/profiles/foreignconnections.h"
-#include "core/profiles/profiledocument.h"
-#include "core/profiles/profileimport.h"
-#include "core/snapshot/packedsnapshot.h"
+#include "core/client/snapshot/packedsnapshot.h"
+#include "core/connections/profiles/foreignconnections.h"
+#include "core/connections/profiles/profiledocument.h"
+#include "core/connections/profiles/profileimport.h"
 #include "core/text/textinput.h"
 #include "core/text/unpacker.h"
 #include "core/transfer/import/recognition.h"
-#include "core/values/encryption.h"
+#include "core/values/content/encryption/encryption.h"
 
 #include <QByteArrayView>
 #include <QDir>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/common/processstart.h"
 
-#include "app/verbs/streams.h"
-#include "core/tunnel/askpass.h"
+#include "app/cli/streams.h"
+#include "core/client/tunnel/askpass.h"
 
 #include <QCoreApplication>
 
 #include <openssl/crypto.h>
 
 #ifdef Q_OS_WIN
-#include "app/verbs/streamswindows.h"
+#include "app/cli/streamswindows.h"
 
 #include <qt_windows.h>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/connections/profileservices.h"
 
-#include "core/session/profilesettings.h"
+#include "core/connections/session/profilesettings.h"
 #include "ui/text/connections/profiletext.h"
 #include "ui/text/errortext.h"
 

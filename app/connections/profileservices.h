@@ -2,10 +2,10 @@
 #pragma once
 
 #include "app/common/connectionnames.h"
-#include "core/keychain/keychainsecretstore.h"
-#include "core/profiles/memorysecretstore.h"
-#include "core/profiles/profilestore.h"
-#include "core/profiles/secretkeeper.h"
+#include "core/connections/keychain/keychainsecretstore.h"
+#include "core/connections/profiles/memorysecretstore.h"
+#include "core/connections/profiles/profilestore.h"
+#include "core/connections/profiles/secretkeeper.h"
 #include "ui/connections/connections.h"
 
 class QSettings;

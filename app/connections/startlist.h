@@ -5,8 +5,8 @@
 #include "app/connections/healthchecks.h"
 #include "app/storage/healthstore.h"
 #include "app/storage/waitingwork.h"
-#include "core/profiles/profile.h"
-#include "ui/connections/rowstatus.h"
+#include "core/connections/profiles/profile.h"
+#include "ui/connections/list/rowstatus.h"
 
 #include <QByteArray>
 #include <QList>

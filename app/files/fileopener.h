@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/common/filekind.h"
-#include "core/base/call.h"
+#include "core/base/async/call.h"
 
 #include <QByteArrayList>
 #include <QObject>

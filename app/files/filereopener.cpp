@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/files/filereopener.h"
 
-#include "core/datadir/memberfiles.h"
-#include "core/datadir/snapshotopening.h"
-#include "core/preferences/preferences.h"
-#include "core/session/session.h"
+#include "core/analysis/datadir/memberfiles.h"
+#include "core/analysis/datadir/snapshotopening.h"
+#include "core/connections/session/session.h"
 #include "core/store/snapshotinfo.h"
+#include "core/values/preferences/preferences.h"
 #include "ui/text/datadir/membertext.h"
 #include "ui/text/snapshotfaultsentence.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/recoverybars.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/recoverybars.h"
+#include "ui/window/frame/sessionview.h"
 #include "ui/workspace/opentabs.h"
 
 #include <QFileInfo>

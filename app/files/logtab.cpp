@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/files/logtab.h"
 
-#include "ui/timeline/timelinepage.h"
+#include "ui/analysis/timeline/timelinepage.h"
 #include "ui/workspace/pageframe.h"
 
 namespace etcdscope {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/files/recentfiles.h"
 
-#include "core/base/filepaths.h"
+#include "core/base/files/filepaths.h"
 #include "ui/text/format.h"
 
 #include <QCoreApplication>

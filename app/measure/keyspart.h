@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/keys/keyspaceview.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/window/sessionview.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/window/frame/sessionview.h"
 
 namespace etcdscope {
 

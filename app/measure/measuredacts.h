@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/heartbeat.h"
+#include "core/base/async/heartbeat.h"
 
 #include <QElapsedTimer>
 #include <QObject>

@@ -2,10 +2,10 @@
 #include "app/measure/measuredfolder.h"
 
 #include "app/measure/keyspart.h"
+#include "core/connections/session/session.h"
 #include "core/models/keytreemodel.h"
-#include "core/session/session.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/window/sessionview.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QScrollBar>
 

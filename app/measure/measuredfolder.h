@@ -2,8 +2,8 @@
 #pragma once
 
 #include "app/measure/measuredacts.h"
-#include "core/base/call.h"
-#include "core/keys/keyindex.h"
+#include "core/base/async/call.h"
+#include "core/keys/index/keyindex.h"
 #include "core/store/change.h"
 
 #include <QByteArray>

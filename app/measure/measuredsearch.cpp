@@ -3,9 +3,9 @@
 
 #include "app/measure/keyspart.h"
 #include "core/models/searchresults.h"
-#include "ui/keylist/results/resulttable.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/widgets/filterfield.h"
+#include "ui/keys/browser/results/resulttable.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/widgets/fields/filterfield.h"
 
 namespace etcdscope {
 

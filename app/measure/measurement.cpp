@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/measure/measurement.h"
 
+#include "app/cli/streams.h"
 #include "app/common/commandline.h"
 #include "app/measure/keyspart.h"
 #include "app/measure/measuredfolder.h"
 #include "app/measure/measuredsearch.h"
 #include "app/measure/processclock.h"
 #include "app/tabs/arrival.h"
-#include "app/verbs/streams.h"
 #include "app/window/application.h"
+#include "core/connections/session/session.h"
 #include "core/coordination/leaseboard.h"
-#include "core/session/session.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QAction>
 #include <QApplication>

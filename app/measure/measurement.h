@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/measure/measuredacts.h"
-#include "core/base/heartbeat.h"
+#include "core/base/async/heartbeat.h"
 
 #include <QElapsedTimer>
 #include <QFile>

@@ -3,15 +3,15 @@
 
 #include "app/common/connectionnames.h"
 #include "app/storage/workshelf.h"
-#include "core/keys/indexcache.h"
-#include "core/preferences/preferences.h"
-#include "core/profiles/profilestore.h"
-#include "core/session/session.h"
-#include "core/timeline/sessionobservers.h"
-#include "core/timeline/timelinestore.h"
-#include "core/timeline/visitlog.h"
-#include "ui/window/messagestack.h"
-#include "ui/window/sessionview.h"
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/analysis/timeline/timelinestore.h"
+#include "core/analysis/timeline/visitlog.h"
+#include "core/connections/profiles/profilestore.h"
+#include "core/connections/session/session.h"
+#include "core/keys/feed/indexcache.h"
+#include "core/values/preferences/preferences.h"
+#include "ui/window/frame/messagestack.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QCryptographicHash>
 #include <QDateTime>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/conflictsdialog.h"
 
-#include "core/base/onworker.h"
+#include "core/base/async/onworker.h"
 #include "core/base/printable.h"
-#include "core/edit/keyspace.h"
-#include "core/preferences/preferences.h"
-#include "core/values/valuemerge.h"
-#include "ui/review/reviewitem.h"
-#include "ui/review/reviewpage.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/values/content/compare/valuemerge.h"
+#include "core/values/preferences/preferences.h"
+#include "ui/edit/review/reviewitem.h"
+#include "ui/edit/review/reviewpage.h"
 
 #include <QDialogButtonBox>
 #include <QPushButton>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
-#include "core/edit/workconflicts.h"
-#include "core/values/encoding.h"
+#include "core/base/async/call.h"
+#include "core/edit/writes/storage/workconflicts.h"
+#include "core/values/content/encoding.h"
 
 #include <QDialog>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/healthstore.h"
 
-#include "core/base/background.h"
-#include "core/base/storedfile.h"
-#include "core/profiles/profile.h"
+#include "core/base/async/background.h"
+#include "core/base/files/storedfile.h"
+#include "core/connections/profiles/profile.h"
 
 #include <QJsonDocument>
 #include <QStringList>

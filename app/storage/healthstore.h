@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/common/connectionnames.h"
-#include "core/diagnosis/knownhealth.h"
+#include "core/connections/diagnosis/knownhealth.h"
 
 #include <QHash>
 #include <QJsonObject>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/keyspace.h"
-#include "core/edit/savedwork.h"
-#include "core/edit/workkeeper.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/edit/writes/storage/savedwork.h"
+#include "core/edit/writes/storage/workkeeper.h"
 
 #include <QObject>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/keychainnotice.h"
 
-#include "core/base/chained.h"
-#include "core/edit/workkeysource.h"
-#include "core/session/session.h"
-#include "ui/window/messagestack.h"
-#include "ui/window/sessionview.h"
+#include "core/base/async/chained.h"
+#include "core/connections/session/session.h"
+#include "core/edit/writes/storage/workkeysource.h"
+#include "ui/window/frame/messagestack.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <algorithm>
 

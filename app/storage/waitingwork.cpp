@@ -2,10 +2,10 @@
 #include "app/storage/waitingwork.h"
 
 #include "app/storage/workoffer.h"
-#include "core/base/fileclaim.h"
-#include "core/base/storedfile.h"
-#include "core/base/wholefile.h"
-#include "core/edit/savedwork.h"
+#include "core/base/files/fileclaim.h"
+#include "core/base/files/storedfile.h"
+#include "core/base/files/wholefile.h"
+#include "core/edit/writes/storage/savedwork.h"
 
 #include <QDir>
 #include <QFileInfo>

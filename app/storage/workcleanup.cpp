@@ -4,13 +4,13 @@
 #include "app/common/connectionnames.h"
 #include "app/storage/workmessages.h"
 #include "app/storage/workoffer.h"
-#include "core/edit/savedwork.h"
-#include "core/edit/workfiles.h"
-#include "core/edit/workkeysource.h"
-#include "core/profiles/profilestore.h"
-#include "core/session/session.h"
-#include "ui/window/messagestack.h"
-#include "ui/window/sessionview.h"
+#include "core/connections/profiles/profilestore.h"
+#include "core/connections/session/session.h"
+#include "core/edit/writes/storage/savedwork.h"
+#include "core/edit/writes/storage/workfiles.h"
+#include "core/edit/writes/storage/workkeysource.h"
+#include "ui/window/frame/messagestack.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QDir>
 #include <QFile>

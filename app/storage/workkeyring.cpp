@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/workkeyring.h"
 
-#include "core/base/fileclaim.h"
-#include "core/base/owneronly.h"
-#include "core/base/storedfile.h"
-#include "core/edit/workkeeper.h"
-#include "core/profiles/secretstore.h"
+#include "core/base/files/fileclaim.h"
+#include "core/base/files/owneronly.h"
+#include "core/base/files/storedfile.h"
+#include "core/connections/profiles/secretstore.h"
+#include "core/edit/writes/storage/workkeeper.h"
 
 #include <QDir>
 #include <QFileInfo>

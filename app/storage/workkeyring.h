@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/workkeysource.h"
-#include "core/profiles/secretstore.h"
+#include "core/connections/profiles/secretstore.h"
+#include "core/edit/writes/storage/workkeysource.h"
 
 #include <functional>
 #include <map>

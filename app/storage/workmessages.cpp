@@ -3,15 +3,15 @@
 
 #include "app/storage/conflictsdialog.h"
 #include "app/storage/keychainnotice.h"
-#include "core/base/fileaccess.h"
+#include "core/base/files/fileaccess.h"
 #include "core/base/printable.h"
-#include "core/edit/savedwork.h"
-#include "core/edit/workconflicts.h"
-#include "core/edit/workkeysource.h"
-#include "core/profiles/secretstore.h"
-#include "core/session/session.h"
-#include "ui/window/messagestack.h"
-#include "ui/window/sessionview.h"
+#include "core/connections/profiles/secretstore.h"
+#include "core/connections/session/session.h"
+#include "core/edit/writes/storage/savedwork.h"
+#include "core/edit/writes/storage/workconflicts.h"
+#include "core/edit/writes/storage/workkeysource.h"
+#include "ui/window/frame/messagestack.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <algorithm>
 #include <utility>

@@ -3,16 +3,16 @@
 
 #include "app/storage/keychainnotice.h"
 #include "app/storage/workmessages.h"
-#include "core/base/chained.h"
-#include "core/base/fileaccess.h"
-#include "core/base/fileclaim.h"
-#include "core/edit/savedwork.h"
-#include "core/edit/workkeysource.h"
-#include "core/preferences/preferences.h"
-#include "core/session/session.h"
+#include "core/base/async/chained.h"
+#include "core/base/files/fileaccess.h"
+#include "core/base/files/fileclaim.h"
+#include "core/connections/session/session.h"
+#include "core/edit/writes/storage/savedwork.h"
+#include "core/edit/writes/storage/workkeysource.h"
+#include "core/values/preferences/preferences.h"
 #include "ui/text/format.h"
-#include "ui/window/messagestack.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/messagestack.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QCryptographicHash>
 #include <QFile>

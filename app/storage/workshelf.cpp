@@ -5,11 +5,11 @@
 #include "app/storage/historykeeper.h"
 #include "app/storage/keychainnotice.h"
 #include "app/storage/workoffer.h"
-#include "core/edit/savedwork.h"
-#include "core/edit/workkeysource.h"
-#include "core/preferences/preferences.h"
-#include "core/session/session.h"
-#include "ui/window/sessionview.h"
+#include "core/connections/session/session.h"
+#include "core/edit/writes/storage/savedwork.h"
+#include "core/edit/writes/storage/workkeysource.h"
+#include "core/values/preferences/preferences.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QDir>
 #include <QFileInfo>

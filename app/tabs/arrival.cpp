@@ -2,12 +2,12 @@
 #include "app/tabs/arrival.h"
 
 #include "app/common/commandline.h"
-#include "core/edit/openkey.h"
-#include "core/session/session.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/keys/parts/keynavigator.h"
-#include "ui/window/sessionview.h"
+#include "core/connections/session/session.h"
+#include "core/edit/writes/openkey.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/keys/page/parts/keynavigator.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <chrono>
 #include <utility>

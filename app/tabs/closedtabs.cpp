@@ -2,11 +2,11 @@
 #include "app/tabs/closedtabs.h"
 
 #include "app/tabs/sessionrestore.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/keys/parts/keytabs.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/keys/page/parts/keytabs.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAction>

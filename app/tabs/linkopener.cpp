@@ -3,16 +3,16 @@
 
 #include "app/connections/profileservices.h"
 #include "app/tabs/tabopener.h"
-#include "core/net/etcdlink.h"
-#include "core/session/clusterlink.h"
-#include "core/session/profilesettings.h"
-#include "core/session/session.h"
-#include "ui/keys/keysworkspace.h"
+#include "core/client/net/endpoints/etcdlink.h"
+#include "core/connections/session/clusterlink.h"
+#include "core/connections/session/profilesettings.h"
+#include "core/connections/session/session.h"
+#include "ui/keys/page/keysworkspace.h"
 #include "ui/text/connections/profiletext.h"
-#include "ui/window/linkprompt.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
-#include "ui/window/startpage.h"
+#include "ui/window/frame/linkprompt.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
+#include "ui/window/frame/startpage.h"
 
 #include <utility>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tabs/linksocket.h"
 
-#include "core/base/owneronly.h"
-#include "core/net/etcdlink.h"
+#include "core/base/files/owneronly.h"
+#include "core/client/net/endpoints/etcdlink.h"
 
 #include <QCryptographicHash>
 #include <QDeadlineTimer>

@@ -5,12 +5,12 @@
 #include "app/tabs/tabopener.h"
 #include "app/tour/playgroundlauncher.h"
 #include "app/window/commandlinetask.h"
-#include "core/base/filepaths.h"
+#include "core/base/files/filepaths.h"
+#include "core/connections/session/session.h"
 #include "core/playground/etcdprogram.h"
-#include "core/session/session.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
-#include "ui/window/startpage.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
+#include "ui/window/frame/startpage.h"
 
 #include <QAction>
 #include <QFileInfo>

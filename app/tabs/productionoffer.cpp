@@ -2,11 +2,11 @@
 #include "app/tabs/productionoffer.h"
 
 #include "app/common/connectionnames.h"
-#include "core/objects/apiserverprefixes.h"
-#include "core/session/session.h"
-#include "core/timeline/sessionobservers.h"
-#include "ui/window/messagestack.h"
-#include "ui/window/sessionview.h"
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/connections/session/session.h"
+#include "core/kubernetes/apiserverprefixes.h"
+#include "ui/window/frame/messagestack.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QSettings>
 #include <QStringList>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tabs/rememberedtabs.h"
 
-#include "core/profiles/profilejson.h"
-#include "core/session/profilesettings.h"
+#include "core/connections/profiles/profilejson.h"
+#include "core/connections/session/profilesettings.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

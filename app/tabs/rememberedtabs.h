@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/result.h"
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 
 #include <QByteArrayList>
 #include <QJsonObject>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tabs/sessionrestore.h"
 
-#include "core/base/fileaccess.h"
-#include "core/base/wholefile.h"
-#include "core/net/unixendpoint.h"
-#include "core/profiles/profilestore.h"
-#include "core/session/profilesettings.h"
+#include "core/base/files/fileaccess.h"
+#include "core/base/files/wholefile.h"
+#include "core/client/net/endpoints/unixendpoint.h"
+#include "core/connections/profiles/profilestore.h"
+#include "core/connections/session/profilesettings.h"
 #include "ui/text/connections/profiletext.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/restoredpage.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/restoredpage.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "app/tabs/rememberedtabs.h"
-#include "core/base/storedfile.h"
-#include "core/profiles/secretstore.h"
+#include "core/base/files/storedfile.h"
+#include "core/connections/profiles/secretstore.h"
 
 #include <QHash>
 #include <QObject>

@@ -2,17 +2,17 @@
 #include "app/tabs/tabconnections.h"
 
 #include "app/connections/profileservices.h"
-#include "core/profiles/production.h"
-#include "core/session/profilesettings.h"
-#include "core/session/session.h"
+#include "core/connections/profiles/production.h"
+#include "core/connections/session/profilesettings.h"
+#include "core/connections/session/session.h"
 #include "ui/connections/connectattempt.h"
 #include "ui/connections/connections.h"
-#include "ui/connections/profileform.h"
+#include "ui/connections/form/profileform.h"
 #include "ui/text/connections/profiletext.h"
-#include "ui/window/connectingpage.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/messagestack.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/connectingpage.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/messagestack.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QPointer>
 

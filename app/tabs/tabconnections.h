@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/connections/formgroup.h"
+#include "ui/connections/form/formgroup.h"
 
 #include <QHash>
 #include <QObject>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tabs/tabhandover.h"
 
-#include "core/edit/savedwork.h"
-#include "core/keys/livefeed.h"
-#include "core/preferences/preferences.h"
-#include "core/session/session.h"
-#include "core/timeline/sessionobservers.h"
-#include "core/timeline/timelinerecorder.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/analysis/timeline/timelinerecorder.h"
+#include "core/connections/session/session.h"
+#include "core/edit/writes/storage/savedwork.h"
+#include "core/keys/feed/livefeed.h"
+#include "core/values/preferences/preferences.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <algorithm>
 

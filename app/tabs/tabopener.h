@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/profiles/secretstore.h"
+#include "core/connections/profiles/secretstore.h"
 
 #include <QObject>
 #include <QPointer>

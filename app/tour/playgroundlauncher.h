@@ -2,8 +2,8 @@
 #pragma once
 
 #include "app/tour/tourstop.h"
-#include "core/base/call.h"
-#include "core/net/endpointset.h"
+#include "core/base/async/call.h"
+#include "core/client/net/endpoints/endpointset.h"
 #include "core/playground/playground.h"
 
 #include <QObject>

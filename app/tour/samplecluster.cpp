@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tour/samplecluster.h"
 
-#include "core/kubernetes/resourcepath.h"
 #include "core/playground/samplefiles.h"
-#include "core/values/datum.h"
-#include "core/values/encryption.h"
-#include "core/values/valuedecoder.h"
+#include "core/values/content/datum.h"
+#include "core/values/content/encryption/encryption.h"
+#include "core/values/content/valuedecoder.h"
+#include "core/values/kubernetes/resourcepath.h"
 
 #include <QHash>
 #include <QUuid>

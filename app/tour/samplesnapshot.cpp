@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tour/samplesnapshot.h"
 
-#include "core/base/wholefile.h"
-#include "core/datadir/snapshotwriter.h"
-#include "core/snapshot/snapshotcontents.h"
+#include "core/analysis/datadir/snapshotwriter.h"
+#include "core/base/files/wholefile.h"
+#include "core/client/snapshot/snapshotcontents.h"
 
 #include <QDir>
 #include <QHash>

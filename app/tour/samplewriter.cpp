@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tour/samplewriter.h"
 
-#include "core/base/foreachcall.h"
+#include "core/base/async/foreachcall.h"
 #include "core/playground/sampleticks.h"
 #include "core/store/lockrecipe.h"
 

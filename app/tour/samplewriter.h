@@ -2,9 +2,9 @@
 #pragma once
 
 #include "app/tour/tourstop.h"
-#include "core/base/call.h"
-#include "core/net/endpointset.h"
-#include "core/session/session.h"
+#include "core/base/async/call.h"
+#include "core/client/net/endpoints/endpointset.h"
+#include "core/connections/session/session.h"
 
 #include <QDeadlineTimer>
 #include <QHash>

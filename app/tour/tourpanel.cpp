@@ -2,12 +2,12 @@
 #include "app/tour/tourpanel.h"
 
 #include "ui/text/format.h"
-#include "ui/widgets/accessibility.h"
+#include "ui/widgets/accessibility/accessibility.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/framerow.h"
-#include "ui/widgets/glyphs.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/layout/framerow.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/glyphs.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QHBoxLayout>
 #include <QPainter>

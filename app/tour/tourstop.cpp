@@ -2,9 +2,9 @@
 #include "app/tour/tourstop.h"
 
 #include "app/tour/samplecluster.h"
-#include "core/base/wholefile.h"
-#include "core/preferences/preferences.h"
-#include "core/session/link.h"
+#include "core/base/files/wholefile.h"
+#include "core/connections/session/link.h"
+#include "core/values/preferences/preferences.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/workspace/transferrequest.h"
 

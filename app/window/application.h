@@ -3,7 +3,7 @@
 
 #include "app/common/commandline.h"
 #include "app/window/theme.h"
-#include "core/profiles/secretstore.h"
+#include "core/connections/profiles/secretstore.h"
 
 #include <QObject>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/commandlinetask.h"
 
+#include "app/cli/streams.h"
 #include "app/common/commandline.h"
 #include "app/tabs/arrival.h"
-#include "app/verbs/streams.h"
-#include "core/session/session.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
+#include "core/connections/session/session.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QTimer>
 

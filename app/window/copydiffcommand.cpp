@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/copydiffcommand.h"
 
-#include "ui/values/diffcopier.h"
-#include "ui/window/mainwindow.h"
+#include "ui/edit/values/diff/diffcopier.h"
+#include "ui/window/frame/mainwindow.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/commandoffer.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/desktopcontrast.h"
 
-#include "ui/widgets/palette.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QPalette>
 #include <QSettings>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/settings/programsettings.h"
+#include "ui/window/settings/programsettings.h"
 
 #include <QObject>
 #include <QPointer>

@@ -2,11 +2,11 @@
 #include "app/window/recentkeyfinder.h"
 
 #include "core/base/printable.h"
-#include "core/edit/keyspace.h"
-#include "core/preferences/preferences.h"
-#include "core/session/session.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
+#include "core/connections/session/session.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/values/preferences/preferences.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
 #include "ui/workspace/workspace.h"
 
 #include <QPointer>

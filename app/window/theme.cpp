@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/theme.h"
 
-#include "ui/widgets/flatstyle.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/style/flatstyle.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QApplication>
 #include <QSettings>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/userdefinitions.h"
 
-#include "core/apps/apprules.h"
-#include "core/base/onworker.h"
-#include "core/session/link.h"
-#include "core/session/session.h"
+#include "core/apps/definitions/apprules.h"
+#include "core/base/async/onworker.h"
+#include "core/connections/session/link.h"
+#include "core/connections/session/session.h"
 #include "ui/text/apptexts.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/messagestack.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/messagestack.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QDateTime>
 #include <QDir>

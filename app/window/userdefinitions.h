@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/apps/definitionfiles.h"
-#include "core/base/call.h"
+#include "core/apps/definitions/definitionfiles.h"
+#include "core/base/async/call.h"
 
 #include <QObject>
 #include <QStringList>

@@ -1,74 +1,74 @@
-etcdscope_room(
-  base
+etcdscope_module(
+  OPTIMISATION high
   SOURCES
-  background.h
-  backoff.cpp
-  backoff.h
   bytes.h
-  call.h
   childprocess.cpp
   childprocess.h
   childprocesswindows.cpp
-  chained.h
   crc32c.cpp
   crc32c.h
   diagnosticlog.cpp
   diagnosticlog.h
-  envelope.cpp
-  envelope.h
   error.cpp
   error.h
-  fileaccess.cpp
-  fileaccess.h
-  fileaccesswindows.cpp
-  fileclaim.cpp
-  fileclaim.h
-  filepaths.cpp
-  filepaths.h
-  firstanswer.h
-  foreachcall.cpp
-  foreachcall.h
-  heartbeat.cpp
-  heartbeat.h
-  job.cpp
-  job.h
-  joblist.cpp
-  joblist.h
   jsonparser.cpp
   jsonparser.h
   linkspeed.h
-  onworker.h
-  owneronly.cpp
-  owneronly.h
-  owneronlywindows.cpp
-  ownturn.cpp
-  ownturn.h
   printable.cpp
   printable.h
-  refusingalarm.h
-  resetlater.h
   result.h
   searchpath.cpp
   searchpath.h
   severity.h
   shell.h
-  slicer.cpp
-  slicer.h
   steadytime.cpp
   steadytime.h
-  storedfile.cpp
-  storedfile.h
   threadclock.cpp
   threadclock.h
   utf8.cpp
   utf8.h
   varint.h
-  wholefile.cpp
-  wholefilewindows.cpp
-  windowsfile.h
   wire.h
-  wholefile.h)
-target_include_directories(etcdscope_base SYSTEM PUBLIC "${BOOST_JSON_INCLUDE_DIR}")
+  async/background.h
+  async/backoff.cpp
+  async/backoff.h
+  async/call.h
+  async/chained.h
+  async/firstanswer.h
+  async/foreachcall.cpp
+  async/foreachcall.h
+  async/heartbeat.cpp
+  async/heartbeat.h
+  async/job.cpp
+  async/job.h
+  async/joblist.cpp
+  async/joblist.h
+  async/onworker.h
+  async/ownturn.cpp
+  async/ownturn.h
+  async/refusingalarm.h
+  async/resetlater.h
+  async/slicer.cpp
+  async/slicer.h
+  files/envelope.cpp
+  files/envelope.h
+  files/fileaccess.cpp
+  files/fileaccess.h
+  files/fileaccesswindows.cpp
+  files/fileclaim.cpp
+  files/fileclaim.h
+  files/filepaths.cpp
+  files/filepaths.h
+  files/owneronly.cpp
+  files/owneronly.h
+  files/owneronlywindows.cpp
+  files/storedfile.cpp
+  files/storedfile.h
+  files/wholefile.cpp
+  files/wholefile.h
+  files/wholefilewindows.cpp
+  files/windowsfile.h)
+target_include_directories(etcdscope_core_base SYSTEM PUBLIC "${BOOST_JSON_INCLUDE_DIR}")
 # It takes long to compile. Boost 1.81 has one `catch` even with BOOST_NO_EXCEPTIONS, which GCC refuses without -fexceptions.
 set_source_files_properties(
   jsonparser.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON COMPILE_OPTIONS -fexceptions

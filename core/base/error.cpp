@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/error.h"
 
-#include "core/base/refusingalarm.h"
+#include "core/base/async/refusingalarm.h"
 
 namespace etcdscope {
 

@@ -1,5 +1,5 @@
-etcdscope_room(
-  commands
+etcdscope_module(
+  OPTIMISATION low
   SOURCES
   powershell.cpp
   powershell.h
@@ -20,11 +20,10 @@ etcdscope_room(
   writecommand.cpp
   writecommand.h
   USES
-  base
-  values
-  net
-  store
-  transfer
-  session
+  core/base
+  core/store
+  core/client/net
+  core/transfer
+  core/connections/session
   LIBRARIES
   Qt6::Network)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/filepaths.h"
+#include "core/base/files/filepaths.h"
 #include "core/store/maintenance.h"
 #include "core/store/members.h"
 

@@ -2,11 +2,11 @@
 #include "core/commands/shellcommand.h"
 
 #include "core/base/utf8.h"
+#include "core/client/net/endpoints/unixendpoint.h"
 #include "core/commands/powershell.h"
 #include "core/commands/quoting.h"
 #include "core/commands/txnsource.h"
-#include "core/net/unixendpoint.h"
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 
 #include <QRegularExpression>
 #include <QStringList>

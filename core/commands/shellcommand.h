@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/shell.h"
-#include "core/net/tlssettings.h"
+#include "core/client/net/tls/tlssettings.h"
 
 #include <QByteArray>
 #include <QByteArrayView>

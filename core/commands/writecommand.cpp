@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/writecommand.h"
 
+#include "core/client/net/endpoints/unixendpoint.h"
+#include "core/client/net/operation.h"
 #include "core/commands/quoting.h"
 #include "core/commands/txnsource.h"
-#include "core/net/operation.h"
-#include "core/net/unixendpoint.h"
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 
 #include <QStringList>
 

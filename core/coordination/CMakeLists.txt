@@ -1,5 +1,5 @@
-etcdscope_room(
-  coordination
+etcdscope_module(
+  OPTIMISATION low
   SOURCES
   indexedlocks.cpp
   indexedlocks.h
@@ -26,8 +26,9 @@ etcdscope_room(
   waitingkey.cpp
   waitingkey.h
   USES
-  base
-  kubernetes
-  store
-  keys
-  edit)
+  core/base
+  core/values/kubernetes
+  core/store
+  core/keys/index
+  core/keys/search
+  core/edit/writes)

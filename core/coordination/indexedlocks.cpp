@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/indexedlocks.h"
 
-#include "core/base/chained.h"
+#include "core/base/async/chained.h"
 #include "core/coordination/kuberneteslease.h"
-#include "core/kubernetes/knownkeys.h"
 #include "core/store/readsteps.h"
+#include "core/values/kubernetes/knownkeys.h"
 
 #include <algorithm>
 #include <set>

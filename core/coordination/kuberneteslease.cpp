@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/kuberneteslease.h"
 
-#include "core/kubernetes/protobuffields.h"
-#include "core/kubernetes/valuemarks.h"
+#include "core/values/kubernetes/protobuffields.h"
+#include "core/values/kubernetes/valuemarks.h"
 
 #include <QByteArrayView>
 #include <QDateTime>

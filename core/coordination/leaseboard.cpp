@@ -2,7 +2,7 @@
 #include "core/coordination/leaseboard.h"
 
 #include "core/base/steadytime.h"
-#include "core/edit/deletioncauses.h"
+#include "core/edit/writes/deletioncauses.h"
 #include "core/store/lockrecipe.h"
 #include "core/store/readsteps.h"
 

@@ -3,7 +3,7 @@
 
 #include "core/coordination/leaseclock.h"
 #include "core/coordination/leasefinder.h"
-#include "core/keys/keyindex.h"
+#include "core/keys/index/keyindex.h"
 #include "core/store/keyranges.h"
 #include "core/store/keystore.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/leasecontents.h"
 
-#include "core/base/chained.h"
-#include "core/edit/guard/writecheck.h"
-#include "core/edit/removal.h"
+#include "core/base/async/chained.h"
+#include "core/edit/writes/guard/writecheck.h"
+#include "core/edit/writes/removal.h"
 #include "core/store/lockrecipe.h"
 #include "core/store/readsteps.h"
 

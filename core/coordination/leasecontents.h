@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/coordination/leaseboard.h"
-#include "core/edit/keyspace.h"
+#include "core/edit/writes/keyspace.h"
 
 #include <optional>
 #include <vector>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/leasefinder.h"
 
-#include "core/base/foreachcall.h"
+#include "core/base/async/foreachcall.h"
 #include "core/store/lockrecipe.h"
 #include "core/store/readsteps.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/slicer.h"
-#include "core/keys/keyindex.h"
+#include "core/base/async/slicer.h"
+#include "core/keys/index/keyindex.h"
 #include "core/store/keystore.h"
 #include "core/store/leases.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/slicer.h"
-#include "core/keys/keyindex.h"
-#include "core/keys/textfilter.h"
+#include "core/base/async/slicer.h"
+#include "core/keys/index/keyindex.h"
+#include "core/keys/search/textfilter.h"
 
 #include <QByteArray>
 #include <QObject>

@@ -4,7 +4,7 @@
 #include "core/coordination/indexedlocks.h"
 #include "core/coordination/leaseboard.h"
 #include "core/coordination/observedlock.h"
-#include "core/edit/keyspace.h"
+#include "core/edit/writes/keyspace.h"
 
 #include <QByteArrayList>
 #include <QObject>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/ttlleaderkeys.h"
 
-#include "core/base/chained.h"
-#include "core/base/foreachcall.h"
+#include "core/base/async/chained.h"
+#include "core/base/async/foreachcall.h"
 #include "core/base/steadytime.h"
 #include "core/store/change.h"
 #include "core/store/condition.h"

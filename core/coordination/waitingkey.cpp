@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/waitingkey.h"
 
-#include "core/base/foreachcall.h"
+#include "core/base/async/foreachcall.h"
 #include "core/store/leases.h"
 #include "core/store/listedpage.h"
 #include "core/store/lockrecipe.h"

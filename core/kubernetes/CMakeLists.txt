@@ -1,19 +1,49 @@
-etcdscope_room(
-  kubernetes
+etcdscope_module(
+  OPTIMISATION medium
   SOURCES
-  knownkeys.cpp
-  knownkeys.h
-  objectkey.cpp
-  objectkey.h
-  protobuffields.h
-  resourcepath.cpp
-  resourcepath.h
-  secretmarks.cpp
-  secretmarks.h
-  storedobject.cpp
-  storedobject.h
-  valuemarks.h
-  writeeffects.cpp
-  writeeffects.h
+  apiserverprefixes.cpp
+  apiserverprefixes.h
+  assignedfields.cpp
+  assignedfields.h
+  lostnamespaces.cpp
+  lostnamespaces.h
+  manifest.cpp
+  manifest.h
+  manifestexport.cpp
+  manifestexport.h
+  manifesttext.cpp
+  namespaceplan.cpp
+  namespaceplan.h
+  objectcheck.cpp
+  objectcheck.h
+  objectjudge.cpp
+  objectjudge.h
+  objectmembers.cpp
+  objectmembers.h
+  objectreport.h
+  objecttally.cpp
+  objecttally.h
+  owners.cpp
+  owners.h
+  planadvice.cpp
+  planentry.cpp
+  planentry.h
+  prefixscan.cpp
+  prefixscan.h
+  resourcefolders.cpp
+  resourcefolders.h
+  servedversion.cpp
+  servedversion.h
+  storedversions.cpp
+  storedversions.h
   USES
-  base)
+  core/base
+  core/values/content
+  core/values/kubernetes
+  core/values/preferences
+  core/store
+  core/keys/feed
+  core/keys/index
+  core/keys/query
+  core/edit/writes
+  core/transfer)

@@ -1,5 +1,5 @@
-etcdscope_room(
-  models
+etcdscope_module(
+  OPTIMISATION high
   SOURCES
   expandedrows.cpp
   expandedrows.h
@@ -14,11 +14,13 @@ etcdscope_room(
   searchresults.cpp
   searchresults.h
   USES
-  base
-  values
-  validation
-  preferences
-  net
-  keys
-  query
-  edit)
+  core/base
+  core/values/content
+  core/values/preferences
+  core/values/validation
+  core/client/net
+  core/keys/feed
+  core/keys/index
+  core/keys/query
+  core/keys/search
+  core/edit/writes)

@@ -2,10 +2,10 @@
 #include "core/models/keytreemodel.h"
 
 #include "core/base/bytes.h"
-#include "core/keys/rowdetails.h"
-#include "core/preferences/preferences.h"
-#include "core/validation/validator.h"
-#include "core/values/valueline.h"
+#include "core/keys/feed/rowdetails.h"
+#include "core/values/content/valueline.h"
+#include "core/values/preferences/preferences.h"
+#include "core/values/validation/validator.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/rowspan.h"
+#include "core/keys/index/rowspan.h"
 
 #include <QAbstractItemModel>
 #include <QHash>

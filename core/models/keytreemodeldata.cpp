@@ -2,8 +2,8 @@
 //
 // What the cells and heads of KeyTreeModel say. Its rows and their changes are in keytreemodel.cpp.
 #include "core/base/printable.h"
-#include "core/edit/stage/stage.h"
-#include "core/keys/rowdetails.h"
+#include "core/edit/writes/stage/stage.h"
+#include "core/keys/feed/rowdetails.h"
 #include "core/models/keytreemodel.h"
 
 namespace etcdscope {

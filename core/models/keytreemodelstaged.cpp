@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The rows of KeyTreeModel for keys that exist only in the stage.
-#include "core/base/background.h"
+#include "core/base/async/background.h"
 #include "core/base/printable.h"
-#include "core/edit/stage/stage.h"
-#include "core/edit/stage/stagedchange.h"
-#include "core/edit/write.h"
-#include "core/keys/keyindex.h"
-#include "core/keys/keytree.h"
-#include "core/keys/valuepreviews.h"
+#include "core/edit/writes/stage/stage.h"
+#include "core/edit/writes/stage/stagedchange.h"
+#include "core/edit/writes/write.h"
+#include "core/keys/feed/valuepreviews.h"
+#include "core/keys/index/keyindex.h"
+#include "core/keys/index/keytree.h"
 #include "core/models/keytreemodel.h"
-#include "core/preferences/preferences.h"
-#include "core/values/encoding.h"
-#include "core/values/valueline.h"
+#include "core/values/content/encoding.h"
+#include "core/values/content/valueline.h"
+#include "core/values/preferences/preferences.h"
 
 #include <QByteArray>
 #include <QHash>

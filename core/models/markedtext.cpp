@@ -2,7 +2,7 @@
 #include "core/models/markedtext.h"
 
 #include "core/base/printable.h"
-#include "core/keys/decodedkey.h"
+#include "core/keys/index/decodedkey.h"
 
 #include <algorithm>
 

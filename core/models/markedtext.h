@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/byterange.h"
+#include "core/keys/index/byterange.h"
 
 #include <QByteArrayView>
 #include <QList>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/net/operation.h"
+#include "core/client/net/operation.h"
 
 #include <QAbstractTableModel>
 #include <QHash>

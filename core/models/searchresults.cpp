@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/models/searchresults.h"
 
-#include "core/edit/keyspace.h"
-#include "core/keys/rowdetails.h"
-#include "core/keys/wildcardpattern.h"
-#include "core/preferences/preferences.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/keys/feed/rowdetails.h"
+#include "core/keys/search/wildcardpattern.h"
+#include "core/values/preferences/preferences.h"
 
 #include <QSet>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/keysearch.h"
-#include "core/keys/prefixsearch.h"
+#include "core/keys/query/leasedeadlines.h"
+#include "core/keys/query/querysearch.h"
+#include "core/keys/query/rowcells.h"
+#include "core/keys/search/keysearch.h"
+#include "core/keys/search/prefixsearch.h"
 #include "core/models/markedtext.h"
-#include "core/query/leasedeadlines.h"
-#include "core/query/querysearch.h"
-#include "core/query/rowcells.h"
 
 #include <QByteArray>
 #include <QByteArrayList>

@@ -1,5 +1,5 @@
-etcdscope_room(
-  playground
+etcdscope_module(
+  OPTIMISATION low
   SOURCES
   etcdprogram.cpp
   etcdprogram.h
@@ -7,6 +7,8 @@ etcdscope_room(
   healthprobe.h
   loopbackports.cpp
   loopbackports.h
+  oddkeys.cpp
+  oddkeys.h
   peerrelay.cpp
   peerrelay.h
   playground.cpp
@@ -15,8 +17,6 @@ etcdscope_room(
   playgroundfolder.h
   playgroundmember.cpp
   playgroundmember.h
-  oddkeys.cpp
-  oddkeys.h
   sampledata.cpp
   sampledata.h
   samplefiles.cpp
@@ -29,6 +29,6 @@ etcdscope_room(
   sampleticks.h
   ../../resources/playground.qrc
   USES
-  base
+  core/base
   LIBRARIES
   Qt6::Network)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/playground/playgroundfolder.h"
 
-#include "core/base/owneronly.h"
+#include "core/base/files/owneronly.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -1,5 +1,5 @@
-etcdscope_room(
-  store
+etcdscope_module(
+  OPTIMISATION high
   SOURCES
   access.h
   accessrights.h
@@ -36,7 +36,7 @@ etcdscope_room(
   snapshotstream.h
   wholettlstore.h
   USES
-  base
-  kubernetes
+  core/base
+  core/values/kubernetes
   LIBRARIES
   OpenSSL::Crypto)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/store/lockrecipe.h"
 
-#include "core/kubernetes/knownkeys.h"
+#include "core/values/kubernetes/knownkeys.h"
 
 #include <QUuid>
 

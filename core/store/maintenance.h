@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
+#include "core/base/async/call.h"
 #include "core/store/entry.h"
 #include "core/store/snapshotstream.h"
 

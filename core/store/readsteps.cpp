@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/async/foreachcall.h"
 #include "core/store/readsteps.h"
-#include "core/base/foreachcall.h"
 
 #include <algorithm>
 

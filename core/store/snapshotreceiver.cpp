@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/store/snapshotreceiver.h"
 
-#include "core/base/background.h"
-#include "core/base/resetlater.h"
+#include "core/base/async/background.h"
+#include "core/base/async/resetlater.h"
 #include "core/store/sha256.h"
 #include "core/store/snapshotstream.h"
 

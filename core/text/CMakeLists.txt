@@ -1,5 +1,5 @@
-etcdscope_room(
-  text
+etcdscope_module(
+  OPTIMISATION high
   SOURCES
   charset.cpp
   charset.h
@@ -28,9 +28,9 @@ etcdscope_room(
   yamlparser.cpp
   yamlparser.h
   USES
-  base
+  core/base
   LIBRARIES
   PkgConfig::Formats)
 if(NOT WIN32)
-  target_link_libraries(etcdscope_text PRIVATE Iconv::Iconv)
+  target_link_libraries(etcdscope_core_text PRIVATE Iconv::Iconv)
 endif()

@@ -1,5 +1,5 @@
-etcdscope_room(
-  transfer
+etcdscope_module(
+  OPTIMISATION medium
   SOURCES
   appsource.cpp
   appsource.h
@@ -31,6 +31,26 @@ etcdscope_room(
   foldermemory.h
   folderwriter.cpp
   folderwriter.h
+  keypair.cpp
+  keypair.h
+  keysource.cpp
+  keysource.h
+  matchingsource.cpp
+  matchingsource.h
+  pairing.cpp
+  pairing.h
+  problemscan.cpp
+  problemscan.h
+  readableexport.cpp
+  readableexport.h
+  sortedfilesource.cpp
+  sortedfilesource.h
+  sourcediff.cpp
+  sourcediff.h
+  storesource.cpp
+  storesource.h
+  survey.cpp
+  survey.h
   ignore/ignorerules.cpp
   ignore/ignorerules.h
   ignore/memberinsertion.cpp
@@ -85,37 +105,18 @@ etcdscope_room(
   import/yamlreader.cpp
   import/yamltext.cpp
   import/yamltext.h
-  keypair.cpp
-  keypair.h
-  keysource.cpp
-  keysource.h
-  matchingsource.cpp
-  matchingsource.h
-  pairing.cpp
-  pairing.h
-  problemscan.cpp
-  problemscan.h
-  readableexport.cpp
-  readableexport.h
-  sortedfilesource.cpp
-  sortedfilesource.h
-  sourcediff.cpp
-  sourcediff.h
-  storesource.cpp
-  storesource.h
-  survey.cpp
-  survey.h
   USES
-  base
-  apps
-  validation
-  text
-  values
-  preferences
-  store
-  keys
-  query
-  edit
-  history
+  core/base
+  core/text
+  core/values/content
+  core/values/preferences
+  core/values/validation
+  core/store
+  core/keys/feed
+  core/keys/index
+  core/keys/query
+  core/edit/writes
+  core/history/revisions
+  core/apps/definitions
   LIBRARIES
   PkgConfig::Formats)

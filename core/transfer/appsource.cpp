@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/appsource.h"
 
-#include "core/apps/apprules.h"
-#include "core/apps/definitionfiles.h"
-#include "core/base/onworker.h"
-#include "core/edit/keyspace.h"
+#include "core/apps/definitions/apprules.h"
+#include "core/apps/definitions/definitionfiles.h"
+#include "core/base/async/onworker.h"
+#include "core/edit/writes/keyspace.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/apps/apps.h"
+#include "core/apps/definitions/apps.h"
 #include "core/transfer/keysource.h"
 
 #include <QPointer>

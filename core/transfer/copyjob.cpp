@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/copyjob.h"
 
-#include "core/base/envelope.h"
+#include "core/base/files/envelope.h"
 
 #include <QDataStream>
 #include <QIODevice>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/writerun.h"
+#include "core/edit/writes/writerun.h"
 #include "core/transfer/copiedkeys.h"
 #include "core/transfer/copyjob.h"
 #include "core/transfer/pairing.h"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/copyvalidation.h"
 
-#include "core/base/chained.h"
-#include "core/base/onworker.h"
-#include "core/edit/guard/writevalidation.h"
-#include "core/edit/keyspace.h"
-#include "core/preferences/preferences.h"
+#include "core/base/async/chained.h"
+#include "core/base/async/onworker.h"
+#include "core/edit/writes/guard/writevalidation.h"
+#include "core/edit/writes/keyspace.h"
 #include "core/transfer/survey.h"
+#include "core/values/preferences/preferences.h"
 
 #include <set>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
+#include "core/base/async/call.h"
 #include "core/transfer/keypair.h"
-#include "core/validation/problem.h"
+#include "core/values/validation/problem.h"
 
 #include <QObject>
 

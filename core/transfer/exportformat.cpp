@@ -4,9 +4,9 @@
 #include "core/base/printable.h"
 #include "core/base/utf8.h"
 #include "core/transfer/readableexport.h"
-#include "core/values/formats/yaml.h"
-#include "core/values/notation.h"
-#include "core/values/valuedecoder.h"
+#include "core/values/content/formats/yaml.h"
+#include "core/values/content/notation.h"
+#include "core/values/content/valuedecoder.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/preferences/formatrules.h"
 #include "core/transfer/exportlines.h"
+#include "core/values/preferences/formatrules.h"
 
 #include <memory>
 

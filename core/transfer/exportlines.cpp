@@ -2,7 +2,7 @@
 #include "core/transfer/exportlines.h"
 
 #include "core/base/utf8.h"
-#include "core/values/notation.h"
+#include "core/values/content/notation.h"
 
 #include <algorithm>
 

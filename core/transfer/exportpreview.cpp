@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/exportpreview.h"
 
-#include "core/edit/keyspace.h"
-#include "core/keys/keyindex.h"
-#include "core/keys/livefeed.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/keys/feed/livefeed.h"
+#include "core/keys/index/keyindex.h"
 #include "core/store/keyrange.h"
 #include "core/store/keystore.h"
 

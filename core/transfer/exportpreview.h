@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
+#include "core/base/async/call.h"
+#include "core/base/async/slicer.h"
 #include "core/base/error.h"
-#include "core/base/slicer.h"
 #include "core/store/keyranges.h"
 #include "core/transfer/keysource.h"
 

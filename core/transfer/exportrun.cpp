@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/exportrun.h"
 
-#include "core/base/onworker.h"
-#include "core/base/wholefile.h"
+#include "core/base/async/onworker.h"
+#include "core/base/files/wholefile.h"
 #include "core/transfer/directoryttls.h"
 
 #include <QThreadPool>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/job.h"
-#include "core/preferences/formatrules.h"
+#include "core/base/async/job.h"
 #include "core/transfer/exportformat.h"
-#include "core/values/valueexit.h"
+#include "core/values/content/secrets/valueexit.h"
+#include "core/values/preferences/formatrules.h"
 
 #include <memory>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/filecomparison.h"
 
-#include "core/edit/keyspace.h"
-#include "core/history/restoring.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/history/revisions/restoring.h"
 #include "core/transfer/survey.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/history/pastchange.h"
+#include "core/history/revisions/pastchange.h"
 #include "core/transfer/sourcediff.h"
 
 #include <QObject>

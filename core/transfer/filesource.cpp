@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/filesource.h"
 
-#include "core/base/onworker.h"
+#include "core/base/async/onworker.h"
 #include "core/transfer/directoryttls.h"
 #include "core/transfer/import/folderreader.h"
 #include "core/transfer/import/recognition.h"

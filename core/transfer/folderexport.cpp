@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/folderexport.h"
 
-#include "core/base/onworker.h"
+#include "core/base/async/onworker.h"
 
 #include <QThreadPool>
 

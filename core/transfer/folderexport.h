@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
-#include "core/base/job.h"
+#include "core/base/async/call.h"
+#include "core/base/async/job.h"
 #include "core/transfer/folderwriter.h"
 #include "core/transfer/keysource.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/foldermemory.h"
 
-#include "core/edit/keyspace.h"
-#include "core/preferences/preferences.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/values/preferences/preferences.h"
 
 #include <QFileInfo>
 

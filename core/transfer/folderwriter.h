@@ -4,7 +4,7 @@
 #include "core/transfer/import/diskfolder.h"
 #include "core/transfer/import/folderlisting.h"
 #include "core/transfer/keysource.h"
-#include "core/values/valueexit.h"
+#include "core/values/content/secrets/valueexit.h"
 
 #include <QByteArray>
 #include <QByteArrayList>

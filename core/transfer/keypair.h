@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/write.h"
-#include "core/preferences/formatrules.h"
+#include "core/edit/writes/write.h"
 #include "core/transfer/keysource.h"
+#include "core/values/preferences/formatrules.h"
 
 #include <QHash>
 

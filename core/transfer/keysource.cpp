@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/keysource.h"
 
-#include "core/edit/keyspace.h"
-#include "core/query/query.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/keys/query/query.h"
 #include "core/transfer/filesource.h"
 #include "core/transfer/matchingsource.h"
 #include "core/transfer/storesource.h"
-#include "core/values/valueexit.h"
+#include "core/values/content/secrets/valueexit.h"
 
 namespace etcdscope {
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
-#include "core/preferences/formatrules.h"
-#include "core/query/querytally.h"
-#include "core/query/querytext.h"
+#include "core/base/async/call.h"
+#include "core/keys/query/language/querytext.h"
+#include "core/keys/query/querytally.h"
 #include "core/store/api.h"
 #include "core/store/entry.h"
 #include "core/store/keyranges.h"
 #include "core/transfer/import/importchoice.h"
+#include "core/values/preferences/formatrules.h"
 
 #include <QBitArray>
 #include <QByteArrayList>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/matchingsource.h"
 
-#include "core/base/onworker.h"
-#include "core/edit/keyspace.h"
-#include "core/preferences/preferences.h"
-#include "core/query/querymatcher.h"
+#include "core/base/async/onworker.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/keys/query/querymatcher.h"
 #include "core/transfer/appsource.h"
 #include "core/transfer/filesource.h"
 #include "core/transfer/storesource.h"
+#include "core/values/preferences/preferences.h"
 
 #include <algorithm>
 #include <cstddef>

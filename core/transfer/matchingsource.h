@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
-#include "core/query/batchmatcher.h"
-#include "core/query/query.h"
+#include "core/base/async/call.h"
+#include "core/keys/query/batchmatcher.h"
+#include "core/keys/query/query.h"
 #include "core/store/keyrange.h"
 #include "core/transfer/keysource.h"
 

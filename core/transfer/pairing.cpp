@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/pairing.h"
 
-#include "core/base/foreachcall.h"
+#include "core/base/async/foreachcall.h"
 #include "core/base/utf8.h"
-#include "core/edit/keyspace.h"
+#include "core/edit/writes/keyspace.h"
 #include "core/store/leases.h"
 #include "core/store/readsteps.h"
 

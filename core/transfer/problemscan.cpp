@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/problemscan.h"
 
-#include "core/query/queriedvalue.h"
+#include "core/keys/query/queriedvalue.h"
 
 namespace etcdscope {
 

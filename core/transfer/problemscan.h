@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/transfer/keysource.h"
-#include "core/validation/checkmode.h"
-#include "core/validation/problem.h"
+#include "core/values/validation/checkmode.h"
+#include "core/values/validation/problem.h"
 
 namespace etcdscope {
 

@@ -2,7 +2,7 @@
 #include "core/transfer/readableexport.h"
 
 #include "core/transfer/keysource.h"
-#include "core/values/notation.h"
+#include "core/values/content/notation.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/transfer/import/keyreader.h"
-#include "core/values/valuedecoder.h"
+#include "core/values/content/valuedecoder.h"
 
 #include <QByteArray>
 #include <QByteArrayView>

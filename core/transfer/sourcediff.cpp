@@ -3,8 +3,8 @@
 
 #include "core/text/charset.h"
 #include "core/transfer/pairing.h"
-#include "core/values/otherchanges.h"
-#include "core/values/secret.h"
+#include "core/values/content/compare/otherchanges.h"
+#include "core/values/content/secrets/secret.h"
 
 namespace etcdscope {
 

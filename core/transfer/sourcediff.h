@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/transfer/keysource.h"
-#include "core/values/valuepair.h"
+#include "core/values/content/compare/valuepair.h"
 
 #include <array>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/storesource.h"
 
-#include "core/base/foreachcall.h"
-#include "core/base/onworker.h"
+#include "core/base/async/foreachcall.h"
+#include "core/base/async/onworker.h"
 #include "core/base/steadytime.h"
-#include "core/edit/keyspace.h"
-#include "core/query/query.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/keys/query/query.h"
 #include "core/store/leases.h"
 #include "core/store/salvagedstore.h"
 #include "core/transfer/directoryttls.h"

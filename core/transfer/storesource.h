@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/rangescan.h"
+#include "core/keys/feed/rangescan.h"
 #include "core/transfer/keysource.h"
 
 #include <QHash>

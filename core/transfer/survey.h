@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/job.h"
-#include "core/edit/stage/stagedchange.h"
+#include "core/base/async/job.h"
+#include "core/edit/writes/stage/stagedchange.h"
 #include "core/transfer/copyvalidation.h"
 #include "core/transfer/pairing.h"
 

@@ -16,18 +16,18 @@ foreach(bench bench_index bench_fill bench_call bench_churn bench_put bench_watc
   etcdscope_bench(
     ${bench}
     Qt6::Network
-    etcdscope_base
-    etcdscope_net
-    etcdscope_rpc
+    etcdscope_core_base
+    etcdscope_core_client_net
+    etcdscope_core_client_rpc
     etcdscope_proto
-    etcdscope_v3
-    etcdscope_store
-    etcdscope_keys
-    etcdscope_edit)
+    etcdscope_core_client_v3
+    etcdscope_core_store
+    etcdscope_core_keys_feed etcdscope_core_keys_index etcdscope_core_keys_search
+    etcdscope_core_edit_writes)
 endforeach()
-target_link_libraries(bench_save PRIVATE Qt6::Widgets etcdscope_ui_keyeditor etcdscope_timeline)
-target_link_libraries(bench_values PRIVATE etcdscope_query)
-etcdscope_bench(bench_rates Qt6::Network etcdscope_net etcdscope_rpc etcdscope_proto etcdscope_v3 etcdscope_usage)
+target_link_libraries(bench_save PRIVATE Qt6::Widgets etcdscope_ui_keys_editor etcdscope_ui_coordination_ttl etcdscope_core_analysis_timeline)
+target_link_libraries(bench_values PRIVATE etcdscope_core_keys_query)
+etcdscope_bench(bench_rates Qt6::Network etcdscope_core_client_net etcdscope_core_client_rpc etcdscope_proto etcdscope_core_client_v3 etcdscope_core_analysis_usage)
 
 # The program itself, under the name by which scripts start it with --measure.
 add_executable(etcdscope-measure "${CMAKE_SOURCE_DIR}/app/main.cpp")
@@ -40,24 +40,24 @@ add_dependencies(benches etcdscope-measure)
 etcdscope_bench(
   bench_v2
   Qt6::Network
-  etcdscope_base
-  etcdscope_net
-  etcdscope_rpc
-  etcdscope_v2
-  etcdscope_store
-  etcdscope_keys)
+  etcdscope_core_base
+  etcdscope_core_client_net
+  etcdscope_core_client_rpc
+  etcdscope_core_client_v2
+  etcdscope_core_store
+  etcdscope_core_keys_feed etcdscope_core_keys_index etcdscope_core_keys_search)
 
 etcdscope_bench(
   bench_editor
   Qt6::Network
   Qt6::Widgets
-  etcdscope_base
-  etcdscope_net
-  etcdscope_rpc
-  etcdscope_store
-  etcdscope_values
-  etcdscope_widgets
-  etcdscope_ui_values)
+  etcdscope_core_base
+  etcdscope_core_client_net
+  etcdscope_core_client_rpc
+  etcdscope_core_store
+  etcdscope_core_values_content
+  etcdscope_ui_widgets
+  etcdscope_ui_edit_values)
 
 # The tree itself, without a cluster.
 etcdscope_bench(
@@ -65,70 +65,70 @@ etcdscope_bench(
   Qt6::Network
   etcdscope_qttest
   Qt6::Widgets
-  etcdscope_base
-  etcdscope_net
-  etcdscope_rpc
-  etcdscope_store
-  etcdscope_keys
-  etcdscope_models
-  etcdscope_widgets
-  etcdscope_ui_keytree)
+  etcdscope_core_base
+  etcdscope_core_client_net
+  etcdscope_core_client_rpc
+  etcdscope_core_store
+  etcdscope_core_keys_feed etcdscope_core_keys_index etcdscope_core_keys_search
+  etcdscope_core_models
+  etcdscope_ui_widgets
+  etcdscope_ui_keys_tree)
 
 # Opening a session; starts an etcd of its own.
 etcdscope_bench(
   bench_open
   Qt6::Network
   etcdscope_qttest
-  etcdscope_base
-  etcdscope_net
-  etcdscope_rpc
-  etcdscope_store
-  etcdscope_keys
-  etcdscope_edit
-  etcdscope_session
+  etcdscope_core_base
+  etcdscope_core_client_net
+  etcdscope_core_client_rpc
+  etcdscope_core_store
+  etcdscope_core_keys_feed etcdscope_core_keys_index etcdscope_core_keys_search
+  etcdscope_core_edit_writes
+  etcdscope_core_connections_session
   etcdscope_testsupport)
 
 # Takes an endpoint and a transport, without options.
-etcdscope_bench(bench_writes Qt6::Network etcdscope_session etcdscope_transfer)
+etcdscope_bench(bench_writes Qt6::Network etcdscope_core_connections_session etcdscope_core_transfer)
 
 # Workspaces on a session.
-etcdscope_bench(bench_coordination Qt6::Network Qt6::Widgets etcdscope_ui_leases etcdscope_ui_locks)
-etcdscope_bench(bench_cluster Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_timeline etcdscope_ui_cluster
-                etcdscope_playground etcdscope_testsupport)
-etcdscope_bench(bench_tabs Qt6::Network Qt6::Widgets etcdscope_ui_keys)
-etcdscope_bench(bench_selection Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_ui_keys)
-etcdscope_bench(bench_slowlink Qt6::Network Qt6::Widgets etcdscope_access etcdscope_ui_keys)
-etcdscope_bench(bench_timeline Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_timeline etcdscope_ui_cluster
+etcdscope_bench(bench_coordination Qt6::Network Qt6::Widgets etcdscope_ui_coordination_leases etcdscope_ui_coordination_locks)
+etcdscope_bench(bench_cluster Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_core_analysis_timeline etcdscope_ui_cluster_page
+                etcdscope_core_playground etcdscope_testsupport)
+etcdscope_bench(bench_tabs Qt6::Network Qt6::Widgets etcdscope_ui_keys_page)
+etcdscope_bench(bench_selection Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_ui_keys_page)
+etcdscope_bench(bench_slowlink Qt6::Network Qt6::Widgets etcdscope_core_cluster_access etcdscope_ui_keys_page)
+etcdscope_bench(bench_timeline Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_core_analysis_timeline etcdscope_ui_cluster_page
                 etcdscope_testsupport)
-etcdscope_bench(bench_keeping Qt6::Network Qt6::Widgets etcdscope_maintenance etcdscope_ui_access)
-etcdscope_bench(bench_estimate Qt6::Network Qt6::Widgets etcdscope_usage etcdscope_ui_workspace)
-etcdscope_bench(bench_changes Qt6::Network Qt6::Widgets etcdscope_ui_changes)
-etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_keys etcdscope_ui_watch)
-etcdscope_bench(bench_query Qt6::Network Qt6::Widgets etcdscope_ui_keys etcdscope_datadir)
-etcdscope_bench(bench_search Qt6::Network Qt6::Widgets etcdscope_ui_keylist etcdscope_v3)
+etcdscope_bench(bench_keeping Qt6::Network Qt6::Widgets etcdscope_core_cluster_maintenance etcdscope_ui_cluster_access)
+etcdscope_bench(bench_estimate Qt6::Network Qt6::Widgets etcdscope_core_analysis_usage etcdscope_ui_workspace)
+etcdscope_bench(bench_changes Qt6::Network Qt6::Widgets etcdscope_ui_edit_changes)
+etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_keys_page etcdscope_ui_watch)
+etcdscope_bench(bench_query Qt6::Network Qt6::Widgets etcdscope_ui_keys_page etcdscope_core_analysis_datadir)
+etcdscope_bench(bench_search Qt6::Network Qt6::Widgets etcdscope_ui_keys_browser etcdscope_core_client_v3)
 target_sources(bench_search PRIVATE "${CMAKE_SOURCE_DIR}/tests/ui/keys/memorykeystore.cpp"
                                     "${CMAKE_SOURCE_DIR}/tests/ui/keys/memorykeystore.h")
-etcdscope_bench(bench_replace Qt6::Network Qt6::Widgets etcdscope_ui_keys)
-etcdscope_bench(bench_logs Qt6::Network Qt6::Widgets etcdscope_ui_timeline)
-etcdscope_bench(bench_wal Qt6::Network Qt6::Widgets etcdscope_app etcdscope_datadir etcdscope_snapshot etcdscope_ui_window)
-etcdscope_bench(bench_tables Qt6::Network Qt6::Widgets etcdscope_ui_tables)
-etcdscope_bench(bench_apps Qt6::Network Qt6::Widgets etcdscope_apps etcdscope_ui_tables)
+etcdscope_bench(bench_replace Qt6::Network Qt6::Widgets etcdscope_ui_keys_page)
+etcdscope_bench(bench_logs Qt6::Network Qt6::Widgets etcdscope_ui_analysis_timeline)
+etcdscope_bench(bench_wal Qt6::Network Qt6::Widgets etcdscope_app etcdscope_core_analysis_datadir etcdscope_core_client_snapshot etcdscope_ui_window_frame)
+etcdscope_bench(bench_tables Qt6::Network Qt6::Widgets etcdscope_ui_keys_tables)
+etcdscope_bench(bench_apps Qt6::Network Qt6::Widgets etcdscope_core_apps_definitions etcdscope_ui_keys_tables)
 etcdscope_bench(bench_transfer Qt6::Network Qt6::Widgets etcdscope_ui_transfer)
-etcdscope_bench(bench_objects Qt6::Network Qt6::Widgets etcdscope_objects etcdscope_datadir etcdscope_ui_workspace)
+etcdscope_bench(bench_objects Qt6::Network Qt6::Widgets etcdscope_core_kubernetes etcdscope_core_analysis_datadir etcdscope_ui_workspace)
 target_compile_definitions(bench_objects PRIVATE ETCDSCOPE_POD="${CMAKE_CURRENT_SOURCE_DIR}/pod.yaml")
-etcdscope_bench(bench_sweep Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_app etcdscope_ui_window etcdscope_ui_keys
+etcdscope_bench(bench_sweep Qt6::Network Qt6::Widgets etcdscope_qttest etcdscope_app etcdscope_ui_window_frame etcdscope_ui_keys_page
                 etcdscope_testsupport)
 target_compile_definitions(bench_sweep PRIVATE ETCDSCOPE_PROGRAM="$<TARGET_FILE:etcdscope>")
 add_dependencies(bench_sweep etcdscope)
-etcdscope_bench(bench_salvage etcdscope_snapshot)
+etcdscope_bench(bench_salvage etcdscope_core_client_snapshot)
 # WorkspaceBench has the SessionObservers of a tab. The other workspaces link them already.
 foreach(bench apps changes coordination estimate keeping objects tables time)
-  target_link_libraries(bench_${bench} PRIVATE etcdscope_timeline)
+  target_link_libraries(bench_${bench} PRIVATE etcdscope_core_analysis_timeline)
 endforeach()
 
 # For the script `instructions`. It needs no cluster, and prints no figures itself.
-etcdscope_bench(bench_instructions etcdscope_transfer etcdscope_query etcdscope_keys etcdscope_snapshot etcdscope_rpc
-                etcdscope_values)
+etcdscope_bench(bench_instructions etcdscope_core_transfer etcdscope_core_keys_query etcdscope_core_keys_feed etcdscope_core_keys_index etcdscope_core_keys_search etcdscope_core_client_snapshot etcdscope_core_client_rpc
+                etcdscope_core_values_content)
 if(ETCDSCOPE_LINKS_WITH_MOLD) # Valgrind 3.19 can fail to read the symbols of a program that mold has linked
   target_link_options(bench_instructions PRIVATE -fuse-ld=bfd)
 endif()

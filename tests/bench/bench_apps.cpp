@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/apps/apps.h"
-#include "core/base/foreachcall.h"
+#include "core/apps/definitions/apps.h"
+#include "core/base/async/foreachcall.h"
 #include "core/base/threadclock.h"
-#include "core/preferences/preferences.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/bench/workspacebench.h"
-#include "ui/tables/apppanel.h"
-#include "ui/tables/apptablemodel.h"
+#include "ui/keys/tables/apppanel.h"
+#include "ui/keys/tables/apptablemodel.h"
 
 #include <QApplication>
 #include <QJsonObject>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/call.h"
+#include "core/base/async/call.h"
 #include "core/store/change.h"
 #include "core/store/keystore.h"
 #include "tests/bench/benchsupport.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Deletes a directory as the window does: a preview with before-images, then the deletion, journal included.
 // The former values go to the disk first.
-#include "core/base/heartbeat.h"
-#include "core/edit/bulk/bulkrunner.h"
-#include "core/edit/guard/writeguard.h"
-#include "core/edit/journal.h"
+#include "core/base/async/heartbeat.h"
+#include "core/edit/writes/bulk/bulkrunner.h"
+#include "core/edit/writes/guard/writeguard.h"
+#include "core/edit/writes/journal.h"
 #include "tests/bench/benchsupport.h"
 #include "tests/bench/keptwork.h"
 #include "tests/support/journalentries.h"

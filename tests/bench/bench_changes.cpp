@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/stage/stageapply.h"
+#include "core/edit/writes/stage/stageapply.h"
 #include "tests/bench/workspacebench.h"
-#include "ui/changes/changesworkspace.h"
-#include "ui/review/reviewpage.h"
-#include "ui/widgets/groupedlist.h"
+#include "ui/edit/changes/changesworkspace.h"
+#include "ui/edit/review/reviewpage.h"
+#include "ui/widgets/lists/groupedlist.h"
 
 #include <QAction>
 #include <QApplication>

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/steadytime.h"
-#include "core/cluster/clustermonitor.h"
-#include "core/cluster/findings.h"
-#include "core/cluster/quorum.h"
-#include "core/net/networkaccess.h"
+#include "core/client/net/networkaccess.h"
+#include "core/cluster/health/findings.h"
+#include "core/cluster/health/members/quorum.h"
+#include "core/cluster/health/polling/clustermonitor.h"
 #include "core/playground/playground.h"
 #include "core/playground/playgroundmember.h"
 #include "tests/bench/workspacebench.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/tlscertificates.h"
-#include "ui/cluster/chartgrid.h"
-#include "ui/cluster/clusterworkspace.h"
+#include "ui/cluster/page/charts/chartgrid.h"
+#include "ui/cluster/page/clusterworkspace.h"
 
 #include <QAbstractItemView>
 #include <QAction>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/chained.h"
+#include "core/base/async/chained.h"
 #include "core/coordination/lockobserver.h"
 #include "tests/bench/workspacebench.h"
-#include "ui/leases/leasesworkspace.h"
-#include "ui/locks/locksworkspace.h"
+#include "ui/coordination/leases/leasesworkspace.h"
+#include "ui/coordination/locks/locksworkspace.h"
 
 #include <QAbstractItemModel>
 #include <QApplication>

@@ -3,11 +3,11 @@
 // How long the text editor holds the window up: opening, typing, scrolling, and all of it until the value is
 // whole. JSON also in the view that lays it out, where keys leaf through it. One JSON object a case. Runs
 // offscreen unless QT_QPA_PLATFORM says otherwise.
-#include "core/base/heartbeat.h"
+#include "core/base/async/heartbeat.h"
 #include "tests/bench/benchsupport.h"
-#include "ui/values/valuereader.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/editormasks.h"
+#include "ui/edit/values/valuereader.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/editor/editormasks.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

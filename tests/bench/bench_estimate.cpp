@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/usage/sessionusage.h"
+#include "core/analysis/usage/sessionusage.h"
 #include "tests/bench/workspacebench.h"
 
 #include <QApplication>

@@ -3,10 +3,10 @@
 // With --record, it runs the real loader or scan, and saves the range requests that they send. Without, it
 // sends the saved requests in their order, with as many in flight, and cancels the same streams at the same
 // byte.
-#include "core/keys/keyindex.h"
-#include "core/keys/livefeed.h"
-#include "core/keys/rangescan.h"
-#include "core/rpc/methods.h"
+#include "core/client/rpc/methods.h"
+#include "core/keys/feed/livefeed.h"
+#include "core/keys/feed/rangescan.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/bench/benchsupport.h"
 
 #include <QDataStream>

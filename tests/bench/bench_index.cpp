@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What KeyIndex costs at a million keys; with --endpoint, how long the keys of that cluster take from the
 // socket into it. One JSON object a line on standard output.
-#include "core/base/heartbeat.h"
-#include "core/keys/indexloader.h"
-#include "core/keys/keyindex.h"
+#include "core/base/async/heartbeat.h"
+#include "core/keys/feed/indexloader.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/bench/benchsupport.h"
 
 #include <QElapsedTimer>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/foreachcall.h"
-#include "core/maintenance/snapshotsave.h"
+#include "core/base/async/foreachcall.h"
+#include "core/cluster/maintenance/snapshotsave.h"
 #include "tests/bench/workspacebench.h"
-#include "ui/access/accessworkspace.h"
+#include "ui/cluster/access/accessworkspace.h"
 
 #include <QAbstractButton>
 #include <QApplication>

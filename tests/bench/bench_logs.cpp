@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // bench_logs FILE: the longest gap of the event loop while a timeline reads this log, and then shows it.
-#include "core/base/heartbeat.h"
-#include "core/timeline/logset.h"
+#include "core/analysis/timeline/logset.h"
+#include "core/base/async/heartbeat.h"
 #include "tests/bench/benchsupport.h"
-#include "ui/timeline/timelinepage.h"
+#include "ui/analysis/timeline/timelinepage.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/opentabs.h"
 

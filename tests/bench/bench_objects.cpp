@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/foreachcall.h"
-#include "core/datadir/snapshotopening.h"
-#include "core/objects/apiserverprefixes.h"
-#include "core/objects/namespaceplan.h"
-#include "core/objects/objectcheck.h"
-#include "core/values/valuedecoder.h"
+#include "core/analysis/datadir/snapshotopening.h"
+#include "core/base/async/foreachcall.h"
+#include "core/kubernetes/apiserverprefixes.h"
+#include "core/kubernetes/namespaceplan.h"
+#include "core/kubernetes/objectcheck.h"
+#include "core/values/content/valuedecoder.h"
 #include "tests/bench/workspacebench.h"
 
 #include <QApplication>

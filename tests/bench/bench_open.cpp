@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Opening a session until its first rows are there: TLS with a client certificate, user and password
 // included. Starts an etcd of its own.
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "tests/bench/benchsupport.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/tlscertificates.h"

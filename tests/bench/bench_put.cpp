@@ -2,8 +2,8 @@
 // A writer beside a watcher: single puts spread over the keys that bench_fill wrote, many in flight, as fast
 // as the cluster takes them or at a rate. The last put is a mark, `bench/mark`, whose value is when it was
 // sent.
-#include "core/rpc/channelprobe.h"
-#include "core/rpc/methods.h"
+#include "core/client/rpc/channelprobe.h"
+#include "core/client/rpc/methods.h"
 #include "tests/bench/benchkeys.h"
 #include "tests/bench/benchsupport.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Queries in the Keys workspace, from Enter until the results are painted. Takes the URL of a cluster that
 // `bench_fill --json` has filled, or the path of its snapshot, and then the names of the queries to measure.
-#include "core/datadir/snapshotopening.h"
-#include "core/query/querysearch.h"
+#include "core/analysis/datadir/snapshotopening.h"
+#include "core/keys/query/querysearch.h"
 #include "tests/bench/workspacebench.h"
-#include "ui/keys/keysworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
 
 #include <QApplication>
 #include <QEventLoop>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // What it costs to count the writes of a live index, while bench_churn makes them. The time inside the
 // counting is measured, because the difference between two runs would be smaller than their noise.
-#include "core/base/heartbeat.h"
+#include "core/analysis/usage/usagenotes.h"
+#include "core/analysis/usage/writerates.h"
+#include "core/base/async/heartbeat.h"
 #include "core/base/steadytime.h"
-#include "core/keys/keyindex.h"
-#include "core/keys/livefeed.h"
-#include "core/keys/watchedchanges.h"
-#include "core/usage/usagenotes.h"
-#include "core/usage/writerates.h"
+#include "core/keys/feed/livefeed.h"
+#include "core/keys/feed/watchedchanges.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/bench/benchsupport.h"
 
 #include <QCoreApplication>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/query/querysearch.h"
+#include "core/keys/query/querysearch.h"
 #include "tests/bench/workspacebench.h"
-#include "ui/keybulk/replace/replacelist.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/values/valueeditor.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/patternfield.h"
+#include "ui/edit/values/valueeditor.h"
+#include "ui/keys/bulk/replace/replacelist.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/fields/patternfield.h"
 
 #include <QAbstractButton>
 #include <QKeyEvent>

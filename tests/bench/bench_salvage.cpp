@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // bench_salvage SNAPSHOT: how long it takes to read a snapshot, and to salvage damaged copies of it.
-#include "core/snapshot/snapshotcontents.h"
+#include "core/client/snapshot/snapshotcontents.h"
 
 #include <QElapsedTimer>
 #include <QFile>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the write-ahead log adds to one save: saves with a journal on disk, in turn with saves with one in
 // memory. Then how long the review of a save takes to appear.
-#include "core/base/chained.h"
-#include "core/edit/guard/writeguard.h"
-#include "core/edit/keywriter.h"
-#include "core/values/secretrules.h"
+#include "core/base/async/chained.h"
+#include "core/edit/writes/guard/writeguard.h"
+#include "core/edit/writes/keywriter.h"
+#include "core/values/content/secrets/secretrules.h"
 #include "tests/bench/benchsupport.h"
 #include "tests/bench/keptwork.h"
 #include "tests/bench/workspacebench.h"
-#include "ui/keyeditor/savesheet.h"
+#include "ui/keys/editor/savesheet.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QApplication>

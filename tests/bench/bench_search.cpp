@@ -2,18 +2,18 @@
 // What a search over a million loaded keys costs: when the first hits are there, when all are, and how long
 // the event loop was away, at rest and while 2,000 changes a second come in. Then the same keys in a
 // KeyBrowser: keystrokes until their results are painted, and sorting. One JSON object a line.
-#include "core/base/heartbeat.h"
-#include "core/edit/keyspace.h"
-#include "core/keys/keyindex.h"
-#include "core/keys/keysearch.h"
-#include "core/keys/similarnames.h"
-#include "core/keys/wordsearch.h"
+#include "core/base/async/heartbeat.h"
+#include "core/connections/profiles/environment.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/keys/index/keyindex.h"
+#include "core/keys/search/keysearch.h"
+#include "core/keys/search/similarnames.h"
+#include "core/keys/search/wordsearch.h"
 #include "core/models/searchresults.h"
-#include "core/profiles/environment.h"
 #include "tests/bench/benchsupport.h"
 #include "tests/ui/keys/memorykeystore.h"
-#include "ui/keylist/keybrowser.h"
-#include "ui/keylist/results/resulttable.h"
+#include "ui/keys/browser/keybrowser.h"
+#include "ui/keys/browser/results/resulttable.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

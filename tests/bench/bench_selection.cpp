@@ -5,10 +5,10 @@
 // cluster whose keys are all directly in /flat/. Deletes nothing.
 #include "core/models/keytreemodel.h"
 #include "tests/bench/workspacebench.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/keys/parts/keynavigator.h"
-#include "ui/keytree/keytreeview.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/keys/page/parts/keynavigator.h"
+#include "ui/keys/tree/keytreeview.h"
 #include "ui/text/format.h"
 #include "ui/workspace/tablocation.h"
 

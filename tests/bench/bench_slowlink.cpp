@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Times everyday tasks on the cluster that the part slowlink of tests/bench/run has filled.
-#include "core/access/accountbook.h"
+#include "core/cluster/access/accountbook.h"
 #include "core/coordination/leaseboard.h"
-#include "core/edit/bulk/bulktargets.h"
-#include "core/edit/openkey.h"
-#include "core/history/keyhistory.h"
-#include "core/keys/rowdetails.h"
+#include "core/edit/writes/bulk/bulktargets.h"
+#include "core/edit/writes/openkey.h"
+#include "core/history/revisions/keyhistory.h"
+#include "core/keys/feed/rowdetails.h"
+#include "core/keys/query/query.h"
+#include "core/keys/query/querysearch.h"
 #include "core/models/keytreemodel.h"
-#include "core/query/query.h"
-#include "core/query/querysearch.h"
 #include "tests/bench/benchkeys.h"
 #include "tests/bench/workspacebench.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keytree/keytreeview.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/tree/keytreeview.h"
 
 #include <QApplication>
 #include <QJsonObject>

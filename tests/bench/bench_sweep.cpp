@@ -4,14 +4,14 @@
 // --help, so a new one is covered without a change here. Starts its own etcd.
 //
 // bench_sweep [SHAPES [ROWS]] takes two regular expressions, for example "flat|deep" "keyTree all keys.copy".
-#include "core/base/foreachcall.h"
-#include "core/base/heartbeat.h"
+#include "core/base/async/foreachcall.h"
+#include "core/base/async/heartbeat.h"
 #include "core/store/lockrecipe.h"
 #include "tests/bench/benchsupport.h"
 #include "tests/support/seeds.h"
 #include "tests/ui/window/targetfixture.h"
-#include "ui/keyeditor/external/editorcommand.h"
-#include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/editor/external/editorcommand.h"
+#include "ui/keys/page/parts/keynavigator.h"
 
 #include <QEventLoop>
 #include <QFile>

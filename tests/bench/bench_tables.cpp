@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/foreachcall.h"
-#include "core/values/notation.h"
-#include "core/values/secretrules.h"
+#include "core/base/async/foreachcall.h"
+#include "core/values/content/notation.h"
+#include "core/values/content/secrets/secretrules.h"
 #include "tests/bench/workspacebench.h"
-#include "ui/tables/tablepanel.h"
-#include "ui/values/valueeditor.h"
-#include "ui/values/valueproblems.h"
-#include "ui/values/valuereader.h"
+#include "ui/edit/values/valueeditor.h"
+#include "ui/edit/values/valueproblems.h"
+#include "ui/edit/values/valuereader.h"
+#include "ui/keys/tables/tablepanel.h"
 
 #include <QAbstractButton>
 #include <QApplication>

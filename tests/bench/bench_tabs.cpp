@@ -2,11 +2,11 @@
 //
 // Keystrokes and tab switches in the Keys workspace, with 20 edited values of 100 KB open. Each is timed
 // until it is painted. Takes the endpoint, and writes below /tabs/.
-#include "core/edit/openkey.h"
+#include "core/edit/writes/openkey.h"
 #include "tests/bench/workspacebench.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keys/parts/keynavigator.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/page/parts/keynavigator.h"
+#include "ui/widgets/editor/codeeditor.h"
 
 #include <QAction>
 #include <QKeyEvent>

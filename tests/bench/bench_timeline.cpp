@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/timeline/savedtimeline.h"
-#include "core/timeline/timelinerecorder.h"
+#include "core/analysis/timeline/savedtimeline.h"
+#include "core/analysis/timeline/timelinerecorder.h"
 #include "tests/bench/workspacebench.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/simulatedcluster.h"
-#include "ui/cluster/clusterworkspace.h"
+#include "ui/cluster/page/clusterworkspace.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

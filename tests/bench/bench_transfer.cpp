@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/keyspace.h"
+#include "core/edit/writes/keyspace.h"
 #include "core/transfer/survey.h"
 #include "tests/bench/workspacebench.h"
 #include "ui/transfer/openplaces.h"

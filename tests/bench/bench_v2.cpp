@@ -3,12 +3,12 @@
 // at a steady rate by another process (this program with --write), none of which may be lost. Needs an etcd
 // with
 // --enable-v2; fills it when it is empty.
-#include "core/base/heartbeat.h"
-#include "core/keys/keyindex.h"
-#include "core/keys/livefeed.h"
-#include "core/net/endpointset.h"
-#include "core/net/networkaccess.h"
-#include "core/v2/v2keystore.h"
+#include "core/base/async/heartbeat.h"
+#include "core/client/net/endpoints/endpointset.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/v2/v2keystore.h"
+#include "core/keys/feed/livefeed.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/bench/benchsupport.h"
 
 #include <QProcess>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // How long a search in all values of a cluster takes once its keys are loaded, and what it costs the event
 // loop.
-#include "core/base/heartbeat.h"
-#include "core/keys/keyindex.h"
-#include "core/keys/livefeed.h"
-#include "core/query/querysearch.h"
+#include "core/base/async/heartbeat.h"
+#include "core/keys/feed/livefeed.h"
+#include "core/keys/index/keyindex.h"
+#include "core/keys/query/querysearch.h"
 #include "tests/bench/benchsupport.h"
 
 #include <QTimer>

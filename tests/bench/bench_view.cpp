@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the tree of keys costs with a million keys directly in one directory, action by action, and the stock
 // QTreeView over the same model beside it. One JSON object a line on standard output.
-#include "core/base/heartbeat.h"
-#include "core/keys/keyindex.h"
+#include "core/base/async/heartbeat.h"
+#include "core/keys/index/keyindex.h"
 #include "core/models/keytreemodel.h"
 #include "tests/bench/benchsupport.h"
-#include "ui/keytree/keytreedelegate.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/widgets/palette.h"
+#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

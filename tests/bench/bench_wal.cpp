@@ -4,10 +4,10 @@
 // its database claims to have applied.
 // bench_wal FOLDER: the program opens that data directory, shows its requests, and filters them.
 #include "app/window/application.h"
-#include "core/base/heartbeat.h"
+#include "core/base/async/heartbeat.h"
 #include "tests/bench/benchsupport.h"
 #include "tests/support/madelog.h"
-#include "ui/window/mainwindow.h"
+#include "ui/window/frame/mainwindow.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // A live index while another process writes: how far the last change lags behind the last write, and the
 // longest gap of the event loop. Then the same for a tenth of the keys deleted at one revision.
-#include "core/base/heartbeat.h"
-#include "core/keys/keyindex.h"
-#include "core/keys/livefeed.h"
+#include "core/base/async/heartbeat.h"
+#include "core/keys/feed/livefeed.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/bench/benchsupport.h"
 
 #include <QDateTime>

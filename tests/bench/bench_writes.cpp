@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Saves one key many times, and imports 10,000 keys, in a live session over one transport.
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "core/transfer/copyrun.h"
 #include "core/transfer/survey.h"
 

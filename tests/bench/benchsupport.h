@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/net/endpointset.h"
-#include "core/net/networkaccess.h"
-#include "core/rpc/channelprobe.h"
-#include "core/v3/v3keystore.h"
+#include "core/client/net/endpoints/endpointset.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/rpc/channelprobe.h"
+#include "core/client/v3/v3keystore.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

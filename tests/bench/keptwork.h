@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/pendingchanges.h"
-#include "core/edit/savedwork.h"
-#include "core/edit/workkeeper.h"
-#include "core/preferences/preferences.h"
+#include "core/edit/writes/pendingchanges.h"
+#include "core/edit/writes/storage/savedwork.h"
+#include "core/edit/writes/storage/workkeeper.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/memoryworkkeys.h"
 
 #include <QCoreApplication>

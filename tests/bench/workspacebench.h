@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/heartbeat.h"
-#include "core/session/session.h"
-#include "core/timeline/sessionobservers.h"
-#include "ui/widgets/flatstyle.h"
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/base/async/heartbeat.h"
+#include "core/connections/session/session.h"
+#include "ui/widgets/style/flatstyle.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/opentabs.h"
 #include "ui/workspace/tablocation.h"

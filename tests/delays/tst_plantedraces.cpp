@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/background.h"
+#include "core/base/async/background.h"
 #include "tests/support/testclass.h"
 
 #include <QTcpServer>

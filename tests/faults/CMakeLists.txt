@@ -1,7 +1,7 @@
 # The health verdict against etcdctl, on clusters with seeded faults.
 add_executable(health_watch healthwatch.cpp)
-target_link_libraries(health_watch PRIVATE etcdscope_options etcdscope_app etcdscope_base etcdscope_cluster etcdscope_session
-                                           etcdscope_ui_text etcdscope_ui_report Qt6::Core Qt6::Network Qt6::Widgets)
+target_link_libraries(health_watch PRIVATE etcdscope_options etcdscope_app etcdscope_core_base etcdscope_core_cluster_health etcdscope_core_connections_session
+                                           etcdscope_ui_text etcdscope_ui_analysis_report Qt6::Core Qt6::Network Qt6::Widgets)
 etcdscope_quick_build(health_watch)
 set(play "${CMAKE_CURRENT_SOURCE_DIR}/run.py" --etcdscope "$<TARGET_FILE:etcdscope>" --watcher "$<TARGET_FILE:health_watch>")
 add_test(NAME health_faults COMMAND ${play} --rounds 16 --jobs 2)

@@ -2,11 +2,11 @@
 //
 // Monitors a cluster as a background tab does, and prints its health as one line of JSON each second. It
 // takes the connection options of `etcdscope report`, and ends after ten minutes.
-#include "app/verbs/console.h"
-#include "app/verbs/sourceoptions.h"
-#include "app/verbs/verbsource.h"
-#include "core/cluster/clustermonitor.h"
-#include "core/session/session.h"
+#include "app/cli/console.h"
+#include "app/cli/sourceoptions.h"
+#include "app/cli/verbsource.h"
+#include "core/cluster/health/polling/clustermonitor.h"
+#include "core/connections/session/session.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/report/reportchecks.h"
 

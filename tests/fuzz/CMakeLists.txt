@@ -28,16 +28,16 @@ add_executable(
   indexmodel.h
   reception.cpp
   reception.h
-  ${CORE}/keys/keyblock.cpp
-  ${CORE}/keys/keychanges.cpp
-  ${CORE}/keys/keycursor.cpp
-  ${CORE}/keys/keyindex.cpp
-  ${CORE}/keys/indexwalk.cpp
-  ${CORE}/keys/keytree.cpp
-  ${CORE}/rpc/fieldscanner.cpp
-  ${CORE}/rpc/grpcframes.cpp
-  ${CORE}/rpc/gzip.cpp
-  ${CORE}/rpc/hotdecoder.cpp)
+  ${CORE}/keys/index/keyblock.cpp
+  ${CORE}/keys/index/keychanges.cpp
+  ${CORE}/keys/index/keycursor.cpp
+  ${CORE}/keys/index/keyindex.cpp
+  ${CORE}/keys/index/indexwalk.cpp
+  ${CORE}/keys/index/keytree.cpp
+  ${CORE}/client/rpc/fieldscanner.cpp
+  ${CORE}/client/rpc/grpcframes.cpp
+  ${CORE}/client/rpc/gzip.cpp
+  ${CORE}/client/rpc/hotdecoder.cpp)
 set_target_properties(fuzz_framestoindex PROPERTIES AUTOMOC OFF)
 etcdscope_compile_together(fuzz_framestoindex)
 target_link_libraries(fuzz_framestoindex PRIVATE etcdscope_options Qt6::Core etcdscope_proto PkgConfig::Formats)
@@ -65,7 +65,7 @@ set_tests_properties(fuzz_framestoindex PROPERTIES LABELS fuzz TIMEOUT 300)
 etcdscope_long_tests(fuzz_framestoindex)
 
 # Makes the corpus anew: fuzz_makeseeds tests/fuzz/corpus
-add_executable(fuzz_makeseeds EXCLUDE_FROM_ALL makeseeds.cpp ${CORE}/rpc/grpcframes.cpp ${CORE}/rpc/gzip.cpp)
+add_executable(fuzz_makeseeds EXCLUDE_FROM_ALL makeseeds.cpp ${CORE}/client/rpc/grpcframes.cpp ${CORE}/client/rpc/gzip.cpp)
 set_target_properties(fuzz_makeseeds PROPERTIES AUTOMOC OFF)
 target_link_libraries(fuzz_makeseeds PRIVATE etcdscope_options Qt6::Core etcdscope_proto PkgConfig::Formats)
 

@@ -2,7 +2,7 @@
 //
 // From the bytes of a gRPC answer over frame parser and decoder to the tree of keys: whatever a server sends,
 // in whatever pieces, ends in a fault or in an index that holds what was said.
-#include "core/keys/keyindex.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/fuzz/fuzzinput.h"
 #include "tests/fuzz/fuzztarget.h"
 #include "tests/fuzz/indexmodel.h"

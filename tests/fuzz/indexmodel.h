@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/keyindex.h"
+#include "core/keys/index/keyindex.h"
 
 #include <QByteArray>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Writes the first inputs of the corpus into the folder named on the command line.
-#include "core/rpc/grpcframes.h"
+#include "core/client/rpc/grpcframes.h"
 
 #include "rpc.pb.h"
 

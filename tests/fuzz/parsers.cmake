@@ -1,71 +1,77 @@
 # The program test_sanitized: the other parsers of foreign bytes, compiled once more with sanitizers, and the classes of
 # tests that give them seeded mutations. ctest calls them sanitized_<class>. The budget is 5 minutes on 2 cores for this
 # whole folder, compiling included. So only the parsers are compiled, and without optimisation. Their files also hold
-# functions that need the rest of a room; the linker drops those, because no test here calls them.
+# functions that need the rest of a module; the linker drops those, because no test here calls them.
 add_executable(test_sanitized)
 
-# The sources of one room, which are compiled as one unit. Without names: all of the room.
-function(etcdscope_sanitized_sources room)
+# The sources of one module of core, which are compiled as one unit. Without names: all of the module.
+function(etcdscope_sanitized_sources module)
+  string(REPLACE / _ name ${module})
   list(TRANSFORM ARGN APPEND .cpp OUTPUT_VARIABLE sources)
   if(NOT sources)
-    get_target_property(sources etcdscope_${room} SOURCES)
+    get_target_property(sources etcdscope_core_${name} SOURCES)
     list(FILTER sources INCLUDE REGEX "^[^/].*[.]cpp$") # not headers, and not what moc writes
   endif()
-  list(TRANSFORM sources PREPEND "${CORE}/${room}/")
+  list(TRANSFORM sources PREPEND "${CORE}/${module}/")
   target_sources(test_sanitized PRIVATE ${sources})
-  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${room} SKIP_AUTOGEN ON)
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${name} SKIP_AUTOGEN ON)
 endfunction()
 
-etcdscope_sanitized_sources(apps appanalysis appchanges appdefinition appexpression appfieldchecks apppattern appvalues
-                            definitionparser)
-etcdscope_sanitized_sources(base crc32c diagnosticlog envelope error filepaths fileaccess owneronly printable steadytime threadclock
-                            jsonparser utf8 wholefile)
+etcdscope_sanitized_sources(
+  apps/definitions appanalysis appchanges appdefinition appexpression appfieldchecks apppattern appvalues definitionparser)
+etcdscope_sanitized_sources(
+  base crc32c diagnosticlog files/envelope error files/filepaths files/fileaccess files/owneronly printable steadytime
+  threadclock jsonparser utf8 files/wholefile)
 # Exceptions are for GCC; see core/base/CMakeLists.txt. Clang then refuses the precompiled headers.
 set_source_files_properties(
   "${CORE}/base/jsonparser.cpp" PROPERTIES SKIP_PRECOMPILE_HEADERS ON COMPILE_OPTIONS -fexceptions
                                            COMPILE_DEFINITIONS BOOST_NO_EXCEPTIONS)
-etcdscope_sanitized_sources(cluster metrics metricseries)
+etcdscope_sanitized_sources(cluster/health polling/metrics polling/metricseries)
 etcdscope_sanitized_sources(commands quoting txnsource)
 etcdscope_sanitized_sources(
-  datadir loggedrequest logrecord raftlog raftlogbuilder segmentscan snapfile logreplay replay/replayedaccounts
+  analysis/datadir loggedrequest logrecord raftlog raftlogbuilder segmentscan snapfile logreplay replay/replayedaccounts
   replay/replayedcluster replay/replayedkeys replay/requestapplier replay/solevoter)
-etcdscope_sanitized_sources(edit journal savedwork secretfilter stage/stagedchange workkey write writeaheadfile)
-etcdscope_sanitized_sources(keys decodedkey fuzzypattern indexfile indexwalk keyblock keychanges keycursor keyindex
-                            keymatcher keytree searchreading wildcardpattern)
-etcdscope_sanitized_sources(kubernetes)
-etcdscope_sanitized_sources(logs jsonlogline logframe logjson logline logmessage logquote logrecord logtime logwarning
-                            textlogline)
-etcdscope_sanitized_sources(net endpointset etcdlink pathprefix tlsfile tlskey tlspkcs12 token unixendpoint)
-etcdscope_sanitized_sources(preferences formatrules)
 etcdscope_sanitized_sources(
-  profiles addresslist commandreader etcdctloptions etcdkeeperimport foreignconnections givenoptions pastedscript
-  profiledocument profileimport profilejson sshcommand unusedwords)
+  edit/writes journal storage/savedwork storage/secretfilter stage/stagedchange storage/workkey write
+  storage/writeaheadfile)
+etcdscope_sanitized_sources(keys/index decodedkey indexfile indexwalk keyblock keychanges keycursor keyindex keytree)
+etcdscope_sanitized_sources(keys/search fuzzypattern keymatcher searchreading wildcardpattern)
+etcdscope_sanitized_sources(values/kubernetes)
 etcdscope_sanitized_sources(
-  query bareliteral catalogsampler completion exactdecimal fieldcatalog fieldcomparison fieldfinder fieldtree
-  fieldtreejson kubectlcells kubectlcolumns lenientfields objectfacts textescapes
-  matchinglines plaintextsearch queriedvalue query querycells querycondition querymatcher querynumber
-  queryparser querysyntax querytally querytext querytree textpattern textreplacer valuefields)
-etcdscope_sanitized_sources(rpc fieldscanner gatewayjson grpcframes gzip hotdecoder status)
-etcdscope_sanitized_sources(snapshot boltreader keyorder packedreader packedsnapshot packedstream rawfile scratchfile
-                            snapshotcontents snapshotreader storedrecords versionlog boltlayout boltsalvager chosenkeys
-                            newestkeys salvage snapshotrecords treesurvey)
+  analysis/logs jsonlogline logframe logjson logline logmessage logquote logrecord logtime logwarning textlogline)
+etcdscope_sanitized_sources(
+  client/net endpoints/endpointset endpoints/etcdlink endpoints/pathprefix tls/tlsfile tls/tlskey tls/tlspkcs12 token
+  endpoints/unixendpoint)
+etcdscope_sanitized_sources(values/preferences formatrules)
+etcdscope_sanitized_sources(
+  connections/profiles addresslist commandreader etcdctloptions etcdkeeperimport foreignconnections givenoptions
+  pastedscript profiledocument profileimport profilejson sshcommand unusedwords)
+etcdscope_sanitized_sources(
+  keys/query language/bareliteral fields/catalogsampler language/completion language/exactdecimal fields/fieldcatalog
+  fields/fieldcomparison fields/fieldfinder fields/fieldtree fields/fieldtreejson fields/kubectlcells fields/kubectlcolumns
+  fields/lenientfields fields/objectfacts language/textescapes matchinglines plaintextsearch queriedvalue query querycells
+  language/querycondition querymatcher language/querynumber language/queryparser language/querysyntax querytally
+  language/querytext language/querytree language/textpattern textreplacer fields/valuefields)
+etcdscope_sanitized_sources(client/rpc fieldscanner gatewayjson grpcframes gzip hotdecoder status)
+etcdscope_sanitized_sources(
+  client/snapshot boltreader keyorder packedreader packedsnapshot packedstream rawfile scratchfile snapshotcontents
+  snapshotreader storedrecords versionlog boltlayout boltsalvager chosenkeys newestkeys salvage snapshotrecords treesurvey)
 etcdscope_sanitized_sources(store)
 etcdscope_sanitized_sources(text)
-etcdscope_sanitized_sources(timeline savedtimeline savedvisits)
-etcdscope_sanitized_sources(transactions txncommand txnparser)
+etcdscope_sanitized_sources(analysis/timeline savedtimeline savedvisits)
+etcdscope_sanitized_sources(edit/transactions txncommand txnparser)
 etcdscope_sanitized_sources(
   transfer copyjob exportlines readableexport import/bundlereader import/csvlayout import/csvreader import/csvrows
-  import/etcdctlreader import/putreader
-  import/exportreader import/filenames import/jsonkeyreader import/jsonrecognition import/jsonrecord
-  import/jsonstream import/linereaders import/plainjsonreader import/textformat import/v2dumpreader
-  import/yamlevents import/yamlreader import/yamltext ignore/ignorerules ignore/memberinsertion
-  ignore/ruledvalue ignore/wordpairs)
-etcdscope_sanitized_sources(tunnel sshquestion tunnelsettings)
-etcdscope_sanitized_sources(v2 errors keysjson v2entries v2listingreader)
-etcdscope_sanitized_sources(validation)
-etcdscope_sanitized_sources(values)
-etcdscope_sanitized_sources(watch watchevent)
-target_sources(test_sanitized PRIVATE "${CMAKE_SOURCE_DIR}/ui/workspace/typedtext.cpp") # needs only QtCore
+  import/etcdctlreader import/putreader import/exportreader import/filenames import/jsonkeyreader import/jsonrecognition
+  import/jsonrecord import/jsonstream import/linereaders import/plainjsonreader import/textformat import/v2dumpreader
+  import/yamlevents import/yamlreader import/yamltext ignore/ignorerules ignore/memberinsertion ignore/ruledvalue
+  ignore/wordpairs)
+etcdscope_sanitized_sources(client/tunnel sshquestion tunnelsettings)
+etcdscope_sanitized_sources(client/v2 errors keysjson v2entries v2listingreader)
+etcdscope_sanitized_sources(values/validation)
+etcdscope_sanitized_sources(values/content)
+etcdscope_sanitized_sources(history/watch watchevent)
+target_sources(test_sanitized PRIVATE "${CMAKE_SOURCE_DIR}/ui/workspace/fields/typedtext.cpp") # needs only QtCore
 
 if(ETCDSCOPE_HAS_LIBFUZZER)
   set(SANITIZED_TIMEOUT 7200) # each seed gets its own run of libFuzzer
@@ -117,7 +123,7 @@ target_precompile_headers(test_sanitized PRIVATE ${CORE_HEADERS} <QDataStream> <
 target_link_libraries(test_sanitized PRIVATE etcdscope_options etcdscope_testmain etcdscope_qttest etcdscope_proto
                                              OpenSSL::Crypto PkgConfig::Archive PkgConfig::Formats PkgConfig::Sodium Qt6::Core Qt6::Network)
 target_compile_definitions(test_sanitized PRIVATE QT_FORCE_ASSERTS _GLIBCXX_ASSERTIONS)
-# The rooms' own builds report the warnings. With sanitizers, GCC adds false ones.
+# The modules' own builds report the warnings. With sanitizers, GCC adds false ones.
 target_compile_options(test_sanitized PRIVATE -O0 -w -ffunction-sections -fdata-sections)
 target_link_options(test_sanitized PRIVATE LINKER:--gc-sections)
 if(ETCDSCOPE_HAS_SANITIZERS)
@@ -137,6 +143,6 @@ if(ETCDSCOPE_HAS_LIBFUZZER)
   target_compile_definitions(test_sanitized PRIVATE ETCDSCOPE_HAS_LIBFUZZER)
   target_compile_options(test_sanitized PRIVATE -fsanitize=fuzzer-no-link)
   target_link_libraries(test_sanitized PRIVATE "${LIBFUZZER}")
-  # The tables of coverage keep every function, also those that need the rest of a room.
+  # The tables of coverage keep every function, also those that need the rest of a module.
   target_link_options(test_sanitized PRIVATE -no-pie LINKER:--unresolved-symbols=ignore-all)
 endif()

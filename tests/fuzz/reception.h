@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/rpc/grpcframes.h"
-#include "core/rpc/hotdecoder.h"
+#include "core/client/rpc/grpcframes.h"
+#include "core/client/rpc/hotdecoder.h"
 #include "core/store/entry.h"
 
 #include <QByteArray>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/apps/appchanges.h"
-#include "core/apps/appvalues.h"
-#include "core/apps/definitionparser.h"
+#include "core/apps/definitions/appchanges.h"
+#include "core/apps/definitions/appvalues.h"
+#include "core/apps/definitions/definitionparser.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/testclass.h"
 

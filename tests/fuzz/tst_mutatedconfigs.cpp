@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/ignore/memberinsertion.h"
-#include "core/validation/validator.h"
-#include "core/values/configfields.h"
+#include "core/values/content/configfields.h"
+#include "core/values/validation/validator.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/testclass.h"
 

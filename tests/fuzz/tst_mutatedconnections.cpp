@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/etcdlink.h"
-#include "core/profiles/foreignconnections.h"
-#include "core/profiles/profiledocument.h"
-#include "core/profiles/profileimport.h"
+#include "core/client/net/endpoints/etcdlink.h"
+#include "core/connections/profiles/foreignconnections.h"
+#include "core/connections/profiles/profiledocument.h"
+#include "core/connections/profiles/profileimport.h"
 #include "places.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/testclass.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/richcontent.h"
-#include "core/values/secretrules.h"
+#include "core/values/content/secrets/secretrules.h"
+#include "core/values/content/viewers/richcontent.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/samplecredentials.h"
 #include "tests/support/testclass.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/endpointset.h"
-#include "core/net/token.h"
-#include "core/net/unixendpoint.h"
-#include "core/tunnel/sshquestion.h"
+#include "core/client/net/endpoints/endpointset.h"
+#include "core/client/net/endpoints/unixendpoint.h"
+#include "core/client/net/token.h"
+#include "core/client/tunnel/sshquestion.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/testclass.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/logs/logline.h"
-#include "core/logs/logquote.h"
+#include "core/analysis/logs/logline.h"
+#include "core/analysis/logs/logquote.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/logsamples.h"
 #include "tests/support/testclass.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/wire.h"
-#include "core/values/kubernetesobject.h"
+#include "core/values/content/kubernetesobject.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/values/kubernetessamples.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/tlsfile.h"
-#include "core/snapshot/packedsnapshot.h"
-#include "core/snapshot/snapshotcontents.h"
+#include "core/client/net/tls/tlsfile.h"
+#include "core/client/snapshot/packedsnapshot.h"
+#include "core/client/snapshot/snapshotcontents.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/opensslfolder.h"
 #include "tests/support/testclass.h"

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/edit/transactions/txnparser.h"
 #include "core/text/textinput.h"
 #include "core/text/typednumbers.h"
-#include "core/transactions/txnparser.h"
-#include "core/values/configline.h"
-#include "core/values/encryption.h"
-#include "core/values/externaltext.h"
-#include "core/values/syntaxdetection.h"
+#include "core/values/content/configline.h"
+#include "core/values/content/encryption/encryption.h"
+#include "core/values/content/externaltext.h"
+#include "core/values/content/syntaxdetection.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/testclass.h"
-#include "ui/workspace/typedtext.h"
+#include "ui/workspace/fields/typedtext.h"
 
 #include <QTest>
 

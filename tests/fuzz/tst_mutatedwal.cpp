@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/analysis/datadir/loggedrequest.h"
+#include "core/analysis/datadir/raftlog.h"
+#include "core/analysis/datadir/snapfile.h"
 #include "core/base/crc32c.h"
-#include "core/datadir/loggedrequest.h"
-#include "core/datadir/raftlog.h"
-#include "core/datadir/snapfile.h"
-#include "core/snapshot/rawfile.h"
+#include "core/client/snapshot/rawfile.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/madelog.h"
 #include "tests/support/testclass.h"

@@ -20,28 +20,30 @@ etcdscope_tests(
   watchrecord.h
   written.h
   USES
-  base
-  net
-  rpc
-  v3
-  v2
-  store
-  snapshot
-  datadir
-  keys
-  query
-  edit
-  history
-  preferences
-  apps
-  coordination
-  transactions
-  transfer
-  replace
-  session
-  diagnosis
-  usage
-  playground
+  core/base
+  core/client/net
+  core/client/rpc
+  core/client/v3
+  core/client/v2
+  core/store
+  core/client/snapshot
+  core/analysis/datadir
+  core/keys/feed
+  core/keys/index
+  core/keys/search
+  core/keys/query
+  core/edit/writes
+  core/history/revisions
+  core/values/preferences
+  core/apps/definitions
+  core/coordination
+  core/edit/transactions
+  core/transfer
+  core/edit/replace
+  core/connections/session
+  core/connections/diagnosis
+  core/analysis/usage
+  core/playground
   testsupport
   LIBRARIES
   etcdscope_proto

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/bulk/bulkrunner.h"
-#include "core/edit/bulk/bulktargets.h"
-#include "core/edit/journal.h"
+#include "core/edit/writes/bulk/bulkrunner.h"
+#include "core/edit/writes/bulk/bulktargets.h"
+#include "core/edit/writes/journal.h"
 #include "tests/integration/storefixture.h"
 
 #include <map>

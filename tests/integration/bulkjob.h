@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/stage/stageapply.h"
-#include "core/edit/stage/staging.h"
-#include "core/replace/replacescan.h"
+#include "core/edit/replace/replacescan.h"
+#include "core/edit/writes/stage/stageapply.h"
+#include "core/edit/writes/stage/staging.h"
 #include "core/transfer/copyrun.h"
 #include "core/transfer/survey.h"
 #include "tests/integration/sessionfixture.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/livefeed.h"
+#include "core/keys/feed/livefeed.h"
 #include "tests/integration/faultwriter.h"
 #include "tests/integration/storefixture.h"
 #include "tests/integration/watchrecord.h"

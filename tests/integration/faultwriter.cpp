@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/integration/faultwriter.h"
 
-#include "core/rpc/grpcchannel.h"
+#include "core/client/rpc/grpcchannel.h"
 #include "tests/support/seeds.h"
 
 #include <QRandomGenerator>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/net/networkaccess.h"
-#include "core/v3/v3keystore.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/v3/v3keystore.h"
 
 #include <QTimer>
 #include <QUrl>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/diagnosis/connectiontest.h"
-#include "core/session/session.h"
+#include "core/connections/diagnosis/connectiontest.h"
+#include "core/connections/session/session.h"
 #include "tests/support/etcdserver.h"
 
 #include <QMap>

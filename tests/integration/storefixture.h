@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/keyindex.h"
-#include "core/net/networkaccess.h"
-#include "core/rpc/channelprobe.h"
-#include "core/v3/v3services.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/rpc/channelprobe.h"
+#include "core/client/v3/v3services.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/support/etcdserver.h"
 
 #include <QJsonArray>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // A user with rights on some keys only, on an etcd with authentication.
-#include "core/edit/guard/writeguard.h"
-#include "core/edit/journal.h"
-#include "core/keys/keyindex.h"
-#include "core/keys/livefeed.h"
-#include "core/rpc/credentials.h"
-#include "core/rpc/methods.h"
-#include "core/v3/v3access.h"
-#include "core/v3/v3keystore.h"
+#include "core/client/rpc/credentials.h"
+#include "core/client/rpc/methods.h"
+#include "core/client/v3/v3access.h"
+#include "core/client/v3/v3keystore.h"
+#include "core/edit/writes/guard/writeguard.h"
+#include "core/edit/writes/journal.h"
+#include "core/keys/feed/livefeed.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/integration/storefixture.h"
 #include "tests/integration/written.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/guard/writeguard.h"
+#include "core/edit/writes/guard/writeguard.h"
 #include "core/store/leases.h"
 #include "tests/integration/bulkfixture.h"
 #include "tests/support/journalentries.h"

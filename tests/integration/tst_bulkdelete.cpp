@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/onworker.h"
-#include "core/edit/guard/writeguard.h"
+#include "core/base/async/onworker.h"
+#include "core/edit/writes/guard/writeguard.h"
 #include "tests/integration/bulkfixture.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/timing.h"

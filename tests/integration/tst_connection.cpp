@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What a connection test finds out about real servers: certificates, ports, users.
-#include "core/net/tlsidentity.h"
-#include "core/rpc/channelprobe.h"
+#include "core/client/net/tls/tlsidentity.h"
+#include "core/client/rpc/channelprobe.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/hostname.h"
 #include "tests/support/tlscertificates.h"

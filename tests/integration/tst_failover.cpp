@@ -2,7 +2,7 @@
 //
 // One session on a cluster of three whose members go, with others writing: it moves to another member, and
 // what it shows and has been told is what etcdctl saw.
-#include "core/v3/v3keystore.h"
+#include "core/client/v3/v3keystore.h"
 #include "tests/integration/faultfixture.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/etcdcluster.h"

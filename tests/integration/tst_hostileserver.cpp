@@ -2,14 +2,14 @@
 //
 // Servers that send anything but an answer. Whatever comes, over gRPC and over the gateway: a clear error
 // within the time given, no crash, no hang, and no memory that only a claimed size asks for.
-#include "core/keys/keyindex.h"
-#include "core/keys/livefeed.h"
-#include "core/net/networkaccess.h"
-#include "core/rpc/channelprobe.h"
-#include "core/rpc/gatewaychannel.h"
-#include "core/rpc/grpcchannel.h"
-#include "core/rpc/methods.h"
-#include "core/v3/v3keystore.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/rpc/channelprobe.h"
+#include "core/client/rpc/gatewaychannel.h"
+#include "core/client/rpc/grpcchannel.h"
+#include "core/client/rpc/methods.h"
+#include "core/client/v3/v3keystore.h"
+#include "core/keys/feed/livefeed.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/support/hostileserver.h"
 #include "tests/support/testclass.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/guard/writeguard.h"
-#include "core/edit/journal.h"
+#include "core/edit/writes/guard/writeguard.h"
+#include "core/edit/writes/journal.h"
 #include "tests/integration/storefixture.h"
 #include "tests/integration/written.h"
 #include "tests/support/journalentries.h"

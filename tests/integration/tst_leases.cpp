@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/foreachcall.h"
+#include "core/base/async/foreachcall.h"
 #include "core/base/steadytime.h"
 #include "core/coordination/leasecontents.h"
-#include "core/edit/stage/changeset.h"
+#include "core/edit/writes/stage/changeset.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/otherclient.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/apps/apps.h"
+#include "core/apps/definitions/apps.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/otherclient.h"
 #include "tests/unit/apps/appdumps.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/heartbeat.h"
+#include "core/analysis/usage/writerates.h"
+#include "core/base/async/heartbeat.h"
 #include "core/base/steadytime.h"
-#include "core/keys/livefeed.h"
-#include "core/usage/writerates.h"
+#include "core/keys/feed/livefeed.h"
 #include "tests/integration/storefixture.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/tcprelay.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/foreachcall.h"
+#include "core/analysis/usage/estimatedusage.h"
+#include "core/analysis/usage/sessionusage.h"
+#include "core/base/async/foreachcall.h"
 #include "core/base/steadytime.h"
-#include "core/usage/estimatedusage.h"
-#include "core/usage/sessionusage.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/otherclient.h"
 

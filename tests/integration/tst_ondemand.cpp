@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Directories read when they are opened, on a real etcd: what is shown is true, and so are the counts.
-#include "core/keys/livefeed.h"
+#include "core/keys/feed/livefeed.h"
 #include "tests/integration/storefixture.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/testclass.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/prefixsearch.h"
+#include "core/keys/search/prefixsearch.h"
 #include "tests/integration/storefixture.h"
 
 #include <QCoreApplication>

@@ -2,8 +2,8 @@
 //
 // Sessions and connection tests by way of proxies: HTTP and SOCKS5, with and without credentials, and an
 // nginx before the cluster.
-#include "core/net/systemproxies.h"
-#include "core/net/transporterror.h"
+#include "core/client/net/endpoints/systemproxies.h"
+#include "core/client/net/transporterror.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/integration/storefixture.h"
 #include "tests/support/nginxfront.h"

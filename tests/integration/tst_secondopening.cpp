@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/chained.h"
+#include "core/base/async/chained.h"
 #include "core/coordination/leaseboard.h"
-#include "core/keys/indexcache.h"
+#include "core/keys/feed/indexcache.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/integration/storefixture.h"
 #include "tests/support/fulldisk.h"

@@ -3,9 +3,9 @@
 // What lies between a session and its cluster: proxies, peers that fall silent or reset, certificates that
 // are replaced or wrong.
 #include "core/base/childprocess.h"
+#include "core/client/rpc/channelprobe.h"
 #include "core/playground/etcdprogram.h"
 #include "core/playground/loopbackports.h"
-#include "core/rpc/channelprobe.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/timing.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/snapshotopening.h"
+#include "core/analysis/datadir/snapshotopening.h"
 #include "tests/integration/storefixture.h"
 #include "tests/support/shareddata.h"
 

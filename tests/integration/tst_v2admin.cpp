@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What the v2 API says and does beside keys, on a real etcd alone: members, statistics, users, roles.
-#include "core/v2/serverapi.h"
-#include "core/v2/v2access.h"
-#include "core/v2/v2maintenance.h"
-#include "core/v2/v2members.h"
+#include "core/client/v2/serverapi.h"
+#include "core/client/v2/v2access.h"
+#include "core/client/v2/v2maintenance.h"
+#include "core/client/v2/v2members.h"
 #include "tests/support/etcdserver.h"
 #include "tests/unit/v2/v2testing.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The v2 API of a real cluster of three: who leads, members that come and go, members that die.
-#include "core/v2/v2maintenance.h"
-#include "core/v2/v2members.h"
+#include "core/client/v2/v2maintenance.h"
+#include "core/client/v2/v2members.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/unit/v2/v2testing.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The keys of the v2 API on a real etcd: every parameter, every error it can be brought to, and its traps.
-#include "core/v2/serverapi.h"
+#include "core/client/v2/serverapi.h"
 #include "tests/support/etcdserver.h"
 #include "tests/unit/v2/v2testing.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/steadytime.h"
-#include "core/v2/v2access.h"
+#include "core/client/v2/v2access.h"
 #include "tests/integration/v2fixture.h"
 #include "tests/support/hostileserver.h"
 #include "tests/support/tcprelay.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/livefeed.h"
+#include "core/keys/feed/livefeed.h"
 #include "tests/integration/v2fixture.h"
 #include "tests/support/etcdcluster.h"
 

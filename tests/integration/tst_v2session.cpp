@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Sessions on clusters that have the v2 API, alone or beside v3.
-#include "core/session/v2finder.h"
+#include "core/client/v2/v2locks.h"
+#include "core/connections/session/v2finder.h"
 #include "core/store/locks.h"
-#include "core/v2/v2locks.h"
 #include "tests/integration/httpfront.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/integration/v2fixture.h"

@@ -2,13 +2,13 @@
 //
 // What a person writes to the v2 API of a real server: times to live, directories, keys in order, many at
 // once.
-#include "core/edit/bulk/bulkrunner.h"
-#include "core/edit/guard/writeguard.h"
-#include "core/edit/journal.h"
-#include "core/edit/renewal.h"
-#include "core/net/networkaccess.h"
-#include "core/v2/serverapi.h"
-#include "core/v2/v2keystore.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/v2/serverapi.h"
+#include "core/client/v2/v2keystore.h"
+#include "core/edit/writes/bulk/bulkrunner.h"
+#include "core/edit/writes/guard/writeguard.h"
+#include "core/edit/writes/journal.h"
+#include "core/edit/writes/renewal.h"
 #include "tests/integration/written.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/journalentries.h"

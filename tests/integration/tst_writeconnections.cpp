@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/clusteridentity.h"
+#include "core/client/net/clusteridentity.h"
 #include "tests/integration/bulkjob.h"
 #include "tests/integration/clustercontents.h"
 #include "tests/support/otherclient.h"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/keyindex.h"
-#include "core/net/endpointset.h"
-#include "core/net/networkaccess.h"
-#include "core/v2/client.h"
-#include "core/v2/serverapi.h"
-#include "core/v2/v2services.h"
+#include "core/client/net/endpoints/endpointset.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/v2/client.h"
+#include "core/client/v2/serverapi.h"
+#include "core/client/v2/v2services.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/support/etcdserver.h"
 
 #include <QEventLoop>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/net/networkaccess.h"
-#include "core/v2/client.h"
-#include "core/v2/v2locks.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/v2/client.h"
+#include "core/client/v2/v2locks.h"
 #include "tests/support/etcdserver.h"
 
 #include <QMetaEnum>

@@ -5,17 +5,19 @@ etcdscope_tests(
   apiserver.cpp
   apiserver.h
   USES
-  base
-  net
-  values
-  store
-  keys
-  query
-  edit
-  objects
-  session
-  timeline
-  diagnosis
+  core/base
+  core/client/net
+  core/values/content
+  core/store
+  core/keys/feed
+  core/keys/index
+  core/keys/search
+  core/keys/query
+  core/edit/writes
+  core/kubernetes
+  core/connections/session
+  core/analysis/timeline
+  core/connections/diagnosis
   testsupport
   LIBRARIES
   Qt6::Network)

@@ -1,12 +1,11 @@
 # The rules of the house, checked on the sources and on a program that links all of core and the subcommands.
 add_executable(corelink corelink.cpp)
 target_link_libraries(corelink PRIVATE etcdscope_options Qt6::Core)
-file(GLOB modules RELATIVE "${CMAKE_SOURCE_DIR}/core" "${CMAKE_SOURCE_DIR}/core/*")
-foreach(module ${modules} ui_text verbs)
-  if(TARGET etcdscope_${module})
-    target_sources(corelink PRIVATE "$<TARGET_OBJECTS:etcdscope_${module}>") # all of it, needed or not
-    target_link_libraries(corelink PRIVATE etcdscope_${module})
-  endif()
+get_property(modules GLOBAL PROPERTY ETCDSCOPE_MODULES)
+list(FILTER modules INCLUDE REGEX "^etcdscope_(core_|app_|ui_text$)")
+foreach(module ${modules})
+  target_sources(corelink PRIVATE "$<TARGET_OBJECTS:${module}>") # all of it, needed or not
+  target_link_libraries(corelink PRIVATE ${module})
 endforeach()
 
 etcdscope_tests(layers SOURCES layerrules.cpp layerrules.h roomfile.cpp roomfile.h sourcetext.cpp sourcetext.h)

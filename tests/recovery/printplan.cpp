@@ -4,11 +4,11 @@
 //     print_plan restore SNAPSHOT
 //     print_plan replace DATA_DIR
 //     print_plan survive|survive-alone DATA_DIR NEW_SNAPSHOT
+#include "core/analysis/datadir/memberfiles.h"
+#include "core/analysis/datadir/snapshotsaving.h"
+#include "core/analysis/datadir/survivor.h"
+#include "core/client/snapshot/snapshotcontents.h"
 #include "core/commands/restorecommands.h"
-#include "core/datadir/memberfiles.h"
-#include "core/datadir/snapshotsaving.h"
-#include "core/datadir/survivor.h"
-#include "core/snapshot/snapshotcontents.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>

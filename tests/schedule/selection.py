@@ -30,7 +30,7 @@ CHECKS = {
     r"docs/(manual/|command-line|app-definitions|limits|window-reference)": r"tst_help",
     r"tests/fuzz/corpus/": r"fuzz_framestoindex",
     r"tests/schedule/": r"changed_selection|schedule",
-    r"packaging/|cmake/|CMake|CHANGELOG|app/verbs/|app/common/": r"installed_files",
+    r"packaging/|cmake/|CMake|CHANGELOG|app/cli/|app/common/": r"installed_files",
     r"dev$|\.ci/|\.github/|packaging/|tests/packages/": r"dev_packages|workflows",
     r"tools/lint/|\.clang-|\.flake8|\.ci/run": r"lint",
 }
@@ -170,7 +170,7 @@ class Uses:
 
     def through_subcommands(self, script: str) -> set[str]:
         """A script includes nothing, but it drives what its subcommands include."""
-        files = {f"app/verbs/{word}.cpp" for word in re.findall(r'"([a-z]+)"', self.tree.text(script))} & self.tree.paths
+        files = {f"app/cli/{word}.cpp" for word in re.findall(r'"([a-z]+)"', self.tree.text(script))} & self.tree.paths
         return {used for file in files for used in self.direct(file)}
 
 
@@ -211,7 +211,7 @@ def users_of(paths: list[str], tests: list[Test], tree: Tree, uses: Uses) -> set
         if not found and not path.endswith((".h", ".cpp", "CMakeLists.txt")):
             found = tests_that_name(path, texts, tree)
         module = "/".join(path.split("/")[:2])
-        folder = "tests/verbs" if module == "app/verbs" else "tests/" + module
+        folder = "tests/verbs" if module == "app/cli" else "tests/" + module
         if path.startswith("tests/") and not found:
             folder = folder_of(path)
         if path.startswith("ui/"):  # most tests of a page are in tests/ui/window, and are named after it

@@ -7,25 +7,27 @@ etcdscope_tests(
   slowlink.cpp
   slowlink.h
   USES
-  base
-  net
-  rpc
-  v3
-  store
-  keys
-  query
-  edit
-  history
-  watch
-  coordination
-  access
-  cluster
-  session
-  diagnosis
-  usage
-  tables
-  timeline
-  playground
+  core/base
+  core/client/net
+  core/client/rpc
+  core/client/v3
+  core/store
+  core/keys/feed
+  core/keys/index
+  core/keys/search
+  core/keys/query
+  core/edit/writes
+  core/history/revisions
+  core/history/watch
+  core/coordination
+  core/cluster/access
+  core/cluster/health
+  core/connections/session
+  core/connections/diagnosis
+  core/analysis/usage
+  core/apps/tables
+  core/analysis/timeline
+  core/playground
   testsupport
   testdoubles
   LIBRARIES

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/foreachcall.h"
-#include "core/net/networkaccess.h"
-#include "core/net/operation.h"
-#include "core/session/link.h"
-#include "core/session/session.h"
+#include "core/base/async/foreachcall.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/net/operation.h"
+#include "core/connections/session/link.h"
+#include "core/connections/session/session.h"
 #include "tests/slowlink/slowlink.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/seeds.h"

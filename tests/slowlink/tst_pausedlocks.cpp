@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/connections/session/session.h"
 #include "core/coordination/lockobserver.h"
-#include "core/session/session.h"
 #include "tests/slowlink/slowlink.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/testclass.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/analysis/usage/sessionusage.h"
+#include "core/connections/session/session.h"
 #include "core/playground/loopbackports.h"
-#include "core/session/session.h"
-#include "core/usage/sessionusage.h"
 #include "tests/support/otherclient.h"
 
 using namespace etcdscope;

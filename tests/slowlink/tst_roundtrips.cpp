@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/leaseboard.h"
-#include "core/edit/bulk/bulktargets.h"
-#include "core/history/keyhistory.h"
+#include "core/edit/writes/bulk/bulktargets.h"
+#include "core/history/revisions/keyhistory.h"
 #include "core/store/access.h"
 #include "tests/slowlink/remotecluster.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/rpc/grpcchannel.h"
-#include "core/rpc/grpcframes.h"
-#include "core/rpc/methods.h"
+#include "core/client/rpc/grpcchannel.h"
+#include "core/client/rpc/grpcframes.h"
+#include "core/client/rpc/methods.h"
 #include "tests/integration/storefixture.h"
 #include "tests/slowlink/slowlink.h"
 #include "tests/support/scriptedhttp2server.h"

@@ -6,8 +6,9 @@ target_link_libraries(etcdscope_testmain PRIVATE etcdscope_options etcdscope_qtt
 etcdscope_quick_build(etcdscope_testmain)
 
 # Real etcd servers and clusters, certificates, faults on the wire, scripted servers.
-etcdscope_room(
+etcdscope_library(
   testsupport
+  OPTIMISATION low
   SOURCES
   claim.h
   etcdcluster.cpp
@@ -35,9 +36,9 @@ etcdscope_room(
   tlscertificates.cpp
   tlscertificates.h
   USES
-  base
-  net
-  playground
+  core/base
+  core/client/net
+  core/playground
   LIBRARIES
   etcdscope_proto
   etcdscope_qttest
@@ -51,8 +52,9 @@ else()
 endif()
 
 # A channel and a store that say what a test tells them to.
-etcdscope_room(
+etcdscope_library(
   testdoubles
+  OPTIMISATION low
   SOURCES
   allmethods.h
   fakechannel.cpp
@@ -60,9 +62,9 @@ etcdscope_room(
   scriptedkeystore.cpp
   scriptedkeystore.h
   USES
-  base
-  rpc
-  store
+  core/base
+  core/client/rpc
+  core/store
   LIBRARIES
   etcdscope_proto
   etcdscope_qttest
@@ -70,24 +72,25 @@ etcdscope_room(
 
 # The parts of the Keys workspace, for what drives the whole program from outside.
 if(NOT WIN32)
-  etcdscope_room(
+  etcdscope_library(
     keysaccess
+    OPTIMISATION low
     SOURCES
     keysaccess.cpp
     keysaccess.h
     USES
-    base
-    session
-    models
-    widgets
-    ui_workspace
-    ui_keys
-    ui_window
+    core/base
+  core/connections/session
+  core/models
+  ui/widgets
+  ui/workspace
+  ui/keys/page
+  ui/window/frame
     LIBRARIES
     Qt6::Network
     Qt6::Widgets)
 endif()
 
-etcdscope_tests(support USES testsupport playground LIBRARIES Qt6::Network)
+etcdscope_tests(support USES testsupport core/playground LIBRARIES Qt6::Network)
 etcdscope_test_classes(support CLASSES etcdserver LABELS integration)
 etcdscope_test_classes(support CLASSES tcprelay LABELS unit)

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/rpc/methods.h"
+#include "core/client/rpc/methods.h"
 
 #include <array>
 
 namespace etcdscope::methods {
 
-/// All methods of core/rpc/methods.h, in the same order.
+/// All methods of core/client/rpc/methods.h, in the same order.
 inline const std::array all{&range,
                             &put,
                             &deleteRange,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/workspace/question.h"
+#include "ui/workspace/sheets/question.h"
 
 #include <QPushButton>
 

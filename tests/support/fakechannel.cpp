@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/fakechannel.h"
 
-#include "core/rpc/unarycall.h"
+#include "core/client/rpc/unarycall.h"
 
 #include <google/protobuf/message.h>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/rpc/channel.h"
+#include "core/client/rpc/channel.h"
 
 #include <QList>
 #include <QPointer>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/idle.h"
 
-#include "core/net/callpolicy.h"
+#include "core/client/net/callpolicy.h"
 #include "tests/support/waiting.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/journal.h"
+#include "core/edit/writes/journal.h"
 
 #include <vector>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/keysaccess.h"
 
-#include "ui/keys/keyspaceview.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/widgets/filterfield.h"
-#include "ui/window/sessionview.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/widgets/fields/filterfield.h"
+#include "ui/window/frame/sessionview.h"
 
 namespace etcdscope {
 

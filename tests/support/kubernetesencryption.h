@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/values/encoding.h"
-#include "core/values/encryption.h"
+#include "core/values/content/encoding.h"
+#include "core/values/content/encryption/encryption.h"
 
 #include <QByteArray>
 #include <QFile>

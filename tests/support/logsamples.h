@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/logs/logline.h"
+#include "core/analysis/logs/logline.h"
 
 #include <QByteArray>
 

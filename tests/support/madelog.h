@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/analysis/datadir/raftlog.h"
 #include "core/base/crc32c.h"
-#include "core/datadir/raftlog.h"
-#include "core/snapshot/rawfile.h"
-#include "core/snapshot/snapshotcontents.h"
+#include "core/client/snapshot/rawfile.h"
+#include "core/client/snapshot/snapshotcontents.h"
 
 #include <QByteArray>
 #include <QByteArrayList>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/workkeysource.h"
+#include "core/edit/writes/storage/workkeysource.h"
 
 #include <utility>
 #include <vector>

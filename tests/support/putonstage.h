@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/keyspace.h"
+#include "core/edit/writes/keyspace.h"
 
 namespace etcdscope {
 

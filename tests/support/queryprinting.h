@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/query/query.h"
-#include "core/query/querysyntax.h"
+#include "core/keys/query/language/querysyntax.h"
+#include "core/keys/query/query.h"
 
 #include <QLocale>
 #include <QStringList>

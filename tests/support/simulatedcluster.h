@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/cluster/clustermonitor.h"
-#include "core/timeline/clusterobserver.h"
+#include "core/analysis/timeline/clusterobserver.h"
+#include "core/cluster/health/polling/clustermonitor.h"
 
 #include <QString>
 

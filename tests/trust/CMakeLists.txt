@@ -5,10 +5,10 @@ etcdscope_tests(
   certificatesets.cpp
   certificatesets.h
   USES
-  base
-  net
-  session
-  diagnosis
+  core/base
+  core/client/net
+  core/connections/session
+  core/connections/diagnosis
   testsupport
   LIBRARIES
   OpenSSL::Crypto)

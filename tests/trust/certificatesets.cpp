@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/trust/certificatesets.h"
 
-#include "core/net/tlsder.h"
+#include "core/client/net/tls/tlsder.h"
 #include "tests/support/seeds.h"
 
 #include <QMap>

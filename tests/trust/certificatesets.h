@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/net/tlssettings.h"
+#include "core/client/net/tls/tlssettings.h"
 
 #include <QDir>
 #include <QString>

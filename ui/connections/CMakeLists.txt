@@ -1,10 +1,6 @@
-etcdscope_room(
-  ui_connections
+etcdscope_module(
+  OPTIMISATION low
   SOURCES
-  authenticationgroup.cpp
-  authenticationgroup.h
-  certificatefields.cpp
-  certificatefields.h
   connectadvice.cpp
   connectadvice.h
   connectattempt.cpp
@@ -19,31 +15,10 @@ etcdscope_room(
   connectionspage.cpp
   connectionspage.h
   connectionspagelayout.cpp
-  endpointsgroup.cpp
-  endpointsgroup.h
   environmentchip.cpp
   environmentchip.h
-  formgroup.cpp
-  formgroup.h
-  generalgroup.cpp
-  generalgroup.h
   importdialog.cpp
   importdialog.h
-  keysgroup.cpp
-  keysgroup.h
-  networkgroup.cpp
-  networkgroup.h
-  profiledelegate.cpp
-  profiledelegate.h
-  profileform.cpp
-  profileform.h
-  profiletree.cpp
-  profiletree.h
-  profiletreelayout.cpp
-  profiletreemodel.cpp
-  profiletreemodel.h
-  rowstatus.cpp
-  rowstatus.h
   secretdialog.cpp
   secretdialog.h
   secretinquiry.cpp
@@ -52,37 +27,62 @@ etcdscope_room(
   sshdialog.h
   sshinquiry.cpp
   sshinquiry.h
-  stagelist.cpp
-  stagelist.h
-  testdialog.cpp
-  testdialog.h
-  testreport.cpp
-  testreport.h
-  testrun.cpp
-  testrun.h
-  testsummary.cpp
-  testsummary.h
-  testtext.cpp
-  testtext.h
-  tlsgroup.cpp
-  tlsgroup.h
   tlstext.cpp
   tlstext.h
   tokentext.cpp
   tokentext.h
-  tunnelgroup.cpp
-  tunnelgroup.h
+  diagnosis/stagelist.cpp
+  diagnosis/stagelist.h
+  diagnosis/testdialog.cpp
+  diagnosis/testdialog.h
+  diagnosis/testreport.cpp
+  diagnosis/testreport.h
+  diagnosis/testrun.cpp
+  diagnosis/testrun.h
+  diagnosis/testsummary.cpp
+  diagnosis/testsummary.h
+  diagnosis/testtext.cpp
+  diagnosis/testtext.h
+  form/authenticationgroup.cpp
+  form/authenticationgroup.h
+  form/certificatefields.cpp
+  form/certificatefields.h
+  form/endpointsgroup.cpp
+  form/endpointsgroup.h
+  form/formgroup.cpp
+  form/formgroup.h
+  form/generalgroup.cpp
+  form/generalgroup.h
+  form/keysgroup.cpp
+  form/keysgroup.h
+  form/networkgroup.cpp
+  form/networkgroup.h
+  form/profileform.cpp
+  form/profileform.h
+  form/tlsgroup.cpp
+  form/tlsgroup.h
+  form/tunnelgroup.cpp
+  form/tunnelgroup.h
+  list/profiledelegate.cpp
+  list/profiledelegate.h
+  list/profiletree.cpp
+  list/profiletree.h
+  list/profiletreelayout.cpp
+  list/profiletreemodel.cpp
+  list/profiletreemodel.h
+  list/rowstatus.cpp
+  list/rowstatus.h
   USES
-  base
-  text
-  net
-  tunnel
-  profiles
-  session
-  diagnosis
-  widgets
-  ui_workspace
-  ui_text
+  core/base
+  core/text
+  core/client/net
+  core/client/tunnel
+  core/connections/diagnosis
+  core/connections/profiles
+  core/connections/session
+  ui/text
+  ui/widgets
+  ui/workspace
   LIBRARIES
   Qt6::Gui
   Qt6::Network

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/connectadvice.h"
 
-#include "core/diagnosis/connectioncause.h"
-#include "core/net/tlscause.h"
-#include "core/net/transporterror.h"
-#include "core/tunnel/tunnel.h"
-#include "ui/connections/testtext.h"
+#include "core/client/net/tls/tlscause.h"
+#include "core/client/net/transporterror.h"
+#include "core/client/tunnel/tunnel.h"
+#include "core/connections/diagnosis/connectioncause.h"
+#include "ui/connections/diagnosis/testtext.h"
 #include "ui/connections/tlstext.h"
 #include "ui/connections/tokentext.h"
 #include "ui/text/connections/tunneltext.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/diagnosis/connectiontest.h"
+#include "core/connections/diagnosis/connectiontest.h"
 #include "ui/connections/connectform.h"
 
 #include <functional>

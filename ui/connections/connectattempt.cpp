@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/connectattempt.h"
 
-#include "core/profiles/secretkeeper.h"
-#include "core/session/profilesettings.h"
-#include "core/tunnel/tunnel.h"
+#include "core/client/tunnel/tunnel.h"
+#include "core/connections/profiles/secretkeeper.h"
+#include "core/connections/session/profilesettings.h"
 #include "ui/connections/connectadvice.h"
-#include "ui/connections/testreport.h"
+#include "ui/connections/diagnosis/testreport.h"
 #include "ui/text/connections/tunneltext.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/diagnosis/connectiontest.h"
-#include "ui/connections/formgroup.h"
+#include "core/connections/diagnosis/connectiontest.h"
+#include "ui/connections/form/formgroup.h"
 
 #include <QObject>
 #include <QSet>

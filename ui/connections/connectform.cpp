@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/connectform.h"
 
-#include "core/net/token.h"
-#include "ui/connections/certificatefields.h"
+#include "core/client/net/token.h"
+#include "ui/connections/form/certificatefields.h"
+#include "ui/connections/form/tunnelgroup.h"
 #include "ui/connections/tokentext.h"
-#include "ui/connections/tunnelgroup.h"
-#include "ui/widgets/passwordfield.h"
+#include "ui/widgets/fields/passwordfield.h"
 
 #include <QComboBox>
 #include <QLineEdit>

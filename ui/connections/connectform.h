@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/net/login.h"
-#include "ui/connections/formgroup.h"
+#include "core/client/net/login.h"
+#include "ui/connections/form/formgroup.h"
 
 #include <QMap>
 #include <QWidget>

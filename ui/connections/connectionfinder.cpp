@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/connectionfinder.h"
 
-#include "core/profiles/profilestore.h"
+#include "core/connections/profiles/profilestore.h"
 #include "ui/text/connections/profiletext.h"
 
 #include <algorithm>

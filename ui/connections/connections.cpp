@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/connections.h"
 
-#include "core/profiles/profileimport.h"
-#include "core/session/profilesettings.h"
-#include "core/tunnel/sshquestion.h"
+#include "core/client/tunnel/sshquestion.h"
+#include "core/connections/profiles/profileimport.h"
+#include "core/connections/session/profilesettings.h"
+#include "ui/connections/diagnosis/testdialog.h"
+#include "ui/connections/diagnosis/testrun.h"
+#include "ui/connections/form/profileform.h"
 #include "ui/connections/importdialog.h"
-#include "ui/connections/profileform.h"
 #include "ui/connections/secretdialog.h"
 #include "ui/connections/secretinquiry.h"
-#include "ui/connections/testdialog.h"
-#include "ui/connections/testrun.h"
 #include "ui/text/connections/profiletext.h"
 #include "ui/text/errortext.h"
-#include "ui/workspace/question.h"
+#include "ui/workspace/sheets/question.h"
 
 #include <QDir>
 #include <QPointer>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/net/srvlookup.h"
-#include "core/profiles/profilestore.h"
-#include "core/profiles/secretkeeper.h"
-#include "core/profiles/secretremoval.h"
-#include "core/profiles/sshanswerstore.h"
-#include "core/session/session.h"
-#include "ui/connections/formgroup.h"
+#include "core/client/net/endpoints/srvlookup.h"
+#include "core/connections/profiles/profilestore.h"
+#include "core/connections/profiles/secretkeeper.h"
+#include "core/connections/profiles/secretremoval.h"
+#include "core/connections/profiles/sshanswerstore.h"
+#include "core/connections/session/session.h"
+#include "ui/connections/form/formgroup.h"
 #include "ui/connections/secretdialog.h"
 
 #include <QHash>

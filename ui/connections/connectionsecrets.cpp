@@ -3,10 +3,10 @@
 // How connections come to their secrets, and where those are kept.
 #include "ui/connections/connections.h"
 
-#include "core/base/chained.h"
-#include "core/profiles/secretstore.h"
-#include "core/session/profilesettings.h"
-#include "ui/connections/profileform.h"
+#include "core/base/async/chained.h"
+#include "core/connections/profiles/secretstore.h"
+#include "core/connections/session/profilesettings.h"
+#include "ui/connections/form/profileform.h"
 #include "ui/connections/secretinquiry.h"
 #include "ui/connections/sshinquiry.h"
 #include "ui/text/connections/profiletext.h"

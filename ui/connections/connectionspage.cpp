@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/connectionspage.h"
 
-#include "core/base/wholefile.h"
+#include "core/base/files/wholefile.h"
 #include "ui/connections/connections.h"
-#include "ui/connections/profiletree.h"
-#include "ui/connections/profiletreemodel.h"
+#include "ui/connections/list/profiletree.h"
+#include "ui/connections/list/profiletreemodel.h"
 #include "ui/text/connections/profiletext.h"
 #include "ui/text/errortext.h"
-#include "ui/widgets/emptyview.h"
-#include "ui/widgets/filefield.h"
+#include "ui/widgets/fields/filefield.h"
+#include "ui/widgets/lists/emptyview.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/menusection.h"
-#include "ui/workspace/question.h"
 #include "ui/workspace/savepath.h"
+#include "ui/workspace/sheets/question.h"
 
 #include <QDir>
 #include <QLabel>

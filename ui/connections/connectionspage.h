@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/connections/rowstatus.h"
+#include "ui/connections/list/rowstatus.h"
 
 #include <QHash>
 #include <QList>

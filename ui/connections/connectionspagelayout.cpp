@@ -2,15 +2,15 @@
 //
 // The parts of a ConnectionsPage and their places.
 #include "ui/connections/connectionspage.h"
-#include "ui/connections/formgroup.h"
-#include "ui/connections/profiletree.h"
+#include "ui/connections/form/formgroup.h"
+#include "ui/connections/list/profiletree.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/emptyview.h"
-#include "ui/widgets/flatstyle.h"
-#include "ui/widgets/glyphs.h"
-#include "ui/widgets/layouts.h"
+#include "ui/widgets/layout/layouts.h"
+#include "ui/widgets/lists/emptyview.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/flatstyle.h"
+#include "ui/widgets/style/glyphs.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/menusection.h"
 

@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/importdialog.h"
 
-#include "core/base/onworker.h"
-#include "core/profiles/foreignconnections.h"
+#include "core/base/async/onworker.h"
+#include "core/connections/profiles/foreignconnections.h"
 #include "core/text/textinput.h"
 #include "ui/text/connections/importtext.h"
 #include "ui/text/textfaultsentence.h"
-#include "ui/widgets/charsetbox.h"
-#include "ui/widgets/filefield.h"
-#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/accessibility/taborder.h"
+#include "ui/widgets/editor/tabcapture.h"
+#include "ui/widgets/fields/charsetbox.h"
+#include "ui/widgets/fields/filefield.h"
+#include "ui/widgets/fields/passwordfield.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/palette.h"
-#include "ui/widgets/passwordfield.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/tabcapture.h"
-#include "ui/widgets/taborder.h"
-#include "ui/workspace/formkeys.h"
+#include "ui/widgets/style/flatstyle.h"
+#include "ui/widgets/style/palette.h"
+#include "ui/workspace/sheets/formkeys.h"
 
 #include <QBoxLayout>
 #include <QJsonDocument>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
-#include "core/profiles/profileimport.h"
-#include "core/profiles/profilestore.h"
+#include "core/base/async/call.h"
+#include "core/connections/profiles/profileimport.h"
+#include "core/connections/profiles/profilestore.h"
 #include "core/text/charset.h"
-#include "ui/connections/formgroup.h"
+#include "ui/connections/form/formgroup.h"
 
 #include <QDialog>
 

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/secretdialog.h"
 
-#include "core/net/tlsfiles.h"
-#include "core/net/token.h"
-#include "core/profiles/secretstore.h"
+#include "core/client/net/tls/tlsfiles.h"
+#include "core/client/net/token.h"
+#include "core/connections/profiles/secretstore.h"
 #include "ui/connections/environmentchip.h"
 #include "ui/connections/tokentext.h"
 #include "ui/text/connections/profiletext.h"
-#include "ui/widgets/formlayout.h"
-#include "ui/widgets/passwordfield.h"
+#include "ui/widgets/accessibility/taborder.h"
+#include "ui/widgets/fields/passwordfield.h"
+#include "ui/widgets/layout/formlayout.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/taborder.h"
-#include "ui/workspace/formkeys.h"
+#include "ui/workspace/sheets/formkeys.h"
 
 #include <QBoxLayout>
 #include <QComboBox>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/net/login.h"
-#include "core/net/tlssettings.h"
-#include "core/profiles/secretstore.h"
-#include "ui/connections/formgroup.h"
+#include "core/client/net/login.h"
+#include "core/client/net/tls/tlssettings.h"
+#include "core/connections/profiles/secretstore.h"
+#include "ui/connections/form/formgroup.h"
 
 #include <QDialog>
 #include <QList>

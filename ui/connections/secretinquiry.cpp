@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/secretinquiry.h"
 
-#include "core/net/tlsfiles.h"
-#include "core/net/token.h"
+#include "core/client/net/tls/tlsfiles.h"
+#include "core/client/net/token.h"
 
 #include <utility>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/profiles/secretkeeper.h"
-#include "ui/connections/formgroup.h"
+#include "core/connections/profiles/secretkeeper.h"
+#include "ui/connections/form/formgroup.h"
 #include "ui/connections/secretdialog.h"
 
 namespace etcdscope {

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/sshdialog.h"
 
-#include "core/profiles/secretstore.h"
-#include "core/tunnel/sshquestion.h"
-#include "ui/connections/formgroup.h"
-#include "ui/widgets/formlayout.h"
-#include "ui/widgets/palette.h"
-#include "ui/widgets/passwordfield.h"
+#include "core/client/tunnel/sshquestion.h"
+#include "core/connections/profiles/secretstore.h"
+#include "ui/connections/form/formgroup.h"
+#include "ui/widgets/accessibility/taborder.h"
+#include "ui/widgets/fields/passwordfield.h"
+#include "ui/widgets/layout/formlayout.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/taborder.h"
-#include "ui/workspace/formkeys.h"
+#include "ui/widgets/style/palette.h"
+#include "ui/workspace/sheets/formkeys.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

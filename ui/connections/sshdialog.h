@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/tunnel/sshquestion.h"
+#include "core/client/tunnel/sshquestion.h"
 
 #include <QDialog>
 #include <QString>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/sshinquiry.h"
 
-#include "core/base/call.h"
-#include "core/base/chained.h"
+#include "core/base/async/call.h"
+#include "core/base/async/chained.h"
 #include "core/base/error.h"
 #include "core/base/result.h"
-#include "core/profiles/sshanswerstore.h"
-#include "core/tunnel/sshquestion.h"
+#include "core/client/tunnel/sshquestion.h"
+#include "core/connections/profiles/sshanswerstore.h"
 #include "ui/connections/sshdialog.h"
 
 #include <QDialog>

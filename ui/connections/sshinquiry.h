@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
-#include "core/profiles/sshanswerstore.h"
-#include "core/tunnel/sshanswerer.h"
+#include "core/base/async/call.h"
+#include "core/client/tunnel/sshanswerer.h"
+#include "core/connections/profiles/sshanswerstore.h"
 #include "ui/connections/sshdialog.h"
 
 #include <QObject>

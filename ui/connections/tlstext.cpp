@@ -2,8 +2,8 @@
 #include "ui/connections/tlstext.h"
 
 #include "core/base/printable.h"
-#include "core/net/tlsfiles.h"
-#include "core/net/tlstrust.h"
+#include "core/client/net/tls/tlsfiles.h"
+#include "core/client/net/tls/tlstrust.h"
 #include "ui/text/textfaultsentence.h"
 #include "ui/text/timetext.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/net/tlssettings.h"
+#include "core/client/net/tls/tlssettings.h"
 
 #include <QSslCertificate>
 #include <QString>

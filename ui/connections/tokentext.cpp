@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/tokentext.h"
 
-#include "core/net/token.h"
+#include "core/client/net/token.h"
 #include "ui/text/format.h"
-#include "ui/widgets/formlayout.h"
+#include "ui/widgets/layout/formlayout.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -1,11 +1,54 @@
 # Wording that the window and the subcommands share, and the report writers. No QtGui; QtNetwork is only there for
 # the headers of core.
-etcdscope_room(
-  ui_text
+etcdscope_module(
+  OPTIMISATION low
   SOURCES
   alert.h
   apptexts.cpp
   apptexts.h
+  decodingtext.cpp
+  decodingtext.h
+  destination.h
+  encryptiontext.cpp
+  encryptiontext.h
+  englishtexts.cpp
+  englishtexts.h
+  errortext.cpp
+  errortext.h
+  format.cpp
+  format.h
+  formatname.cpp
+  formatname.h
+  importfaulttext.cpp
+  importfaulttext.h
+  keytext.cpp
+  keytext.h
+  kinetext.cpp
+  kinetext.h
+  listcontent.h
+  lookalikes.cpp
+  lookalikes.h
+  marks.h
+  pendingtext.cpp
+  pendingtext.h
+  problemtext.cpp
+  problemtext.h
+  revisiontext.h
+  snapshotfaultsentence.cpp
+  snapshotfaultsentence.h
+  storetext.cpp
+  storetext.h
+  textcolumns.cpp
+  textcolumns.h
+  textfaultsentence.cpp
+  textfaultsentence.h
+  themechoice.h
+  timetext.cpp
+  timetext.h
+  unifiedtext.cpp
+  unifiedtext.h
+  waitertext.cpp
+  waitertext.h
   cluster/alerttext.cpp
   cluster/alerttext.h
   cluster/chartscale.cpp
@@ -31,11 +74,6 @@ etcdscope_room(
   cluster/membertext.h
   cluster/quorumtext.cpp
   cluster/quorumtext.h
-  pendingtext.cpp
-  pendingtext.h
-  revisiontext.h
-  timetext.cpp
-  timetext.h
   cluster/v2upgradetext.cpp
   cluster/v2upgradetext.h
   connections/importtext.cpp
@@ -53,37 +91,12 @@ etcdscope_room(
   datadir/requesttext.h
   datadir/savetext.cpp
   datadir/savetext.h
-  decodingtext.cpp
-  decodingtext.h
-  destination.h
-  encryptiontext.cpp
-  encryptiontext.h
-  englishtexts.cpp
-  englishtexts.h
-  errortext.cpp
-  errortext.h
-  format.cpp
-  format.h
-  formatname.cpp
-  formatname.h
-  importfaulttext.cpp
-  importfaulttext.h
-  keytext.cpp
-  keytext.h
-  kinetext.cpp
-  kinetext.h
-  listcontent.h
-  lookalikes.cpp
-  lookalikes.h
-  marks.h
-  objects/manifestsentences.cpp
-  objects/manifestsentences.h
-  objects/objectfaulttext.cpp
-  objects/objectfaulttext.h
-  objects/remarktext.cpp
-  objects/remarktext.h
-  problemtext.cpp
-  problemtext.h
+  kubernetes/manifestsentences.cpp
+  kubernetes/manifestsentences.h
+  kubernetes/objectfaulttext.cpp
+  kubernetes/objectfaulttext.h
+  kubernetes/remarktext.cpp
+  kubernetes/remarktext.h
   query/keptqueries.cpp
   query/keptqueries.h
   query/queryhints.cpp
@@ -118,50 +131,38 @@ etcdscope_room(
   report/reportsections.h
   report/reporttimeline.cpp
   report/reportusage.cpp
-  snapshotfaultsentence.cpp
-  snapshotfaultsentence.h
-  storetext.cpp
-  storetext.h
-  textcolumns.cpp
-  textcolumns.h
-  textfaultsentence.cpp
-  textfaultsentence.h
-  themechoice.h
   timeline/eventtext.cpp
   timeline/eventtext.h
-  unifiedtext.cpp
-  unifiedtext.h
   usage/culpritsentence.cpp
   usage/usagesentences.cpp
   usage/usagesentences.h
-  waitertext.cpp
-  waitertext.h
   USES
-  base
-  apps
-  validation
-  cluster
-  commands
-  datadir
-  edit
-  keys
-  kubernetes
-  logs
-  maintenance
-  models
-  net
-  objects
-  preferences
-  profiles
-  query
-  session
-  snapshot
-  store
-  text
-  timeline
-  transfer
-  tunnel
-  usage
-  values
+  core/base
+  core/text
+  core/values/content
+  core/values/kubernetes
+  core/values/preferences
+  core/values/validation
+  core/store
+  core/client/net
+  core/client/snapshot
+  core/client/tunnel
+  core/keys/feed
+  core/keys/query
+  core/keys/search
+  core/edit/writes
+  core/models
+  core/cluster/health
+  core/cluster/maintenance
+  core/apps/definitions
+  core/transfer
+  core/kubernetes
+  core/connections/profiles
+  core/connections/session
+  core/commands
+  core/analysis/datadir
+  core/analysis/logs
+  core/analysis/timeline
+  core/analysis/usage
   LIBRARIES
   Qt6::Network)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/apptexts.h"
 
-#include "core/apps/definitionparser.h"
+#include "core/apps/definitions/definitionparser.h"
 
 #include <QCoreApplication>
 #include <QDir>

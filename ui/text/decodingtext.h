@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/values/decodingerror.h"
+#include "core/values/content/decodingerror.h"
 
 #include <QCoreApplication>
 

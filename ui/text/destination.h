@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/query/querytext.h"
+#include "core/keys/query/language/querytext.h"
 #include "core/store/api.h"
 #include "core/store/keyrange.h"
 

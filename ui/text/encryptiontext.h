@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/values/encryption.h"
+#include "core/values/content/encryption/encryption.h"
 
 #include <QCoreApplication>
 #include <QString>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/errortext.h"
 
+#include "core/base/async/refusingalarm.h"
 #include "core/base/error.h"
-#include "core/base/refusingalarm.h"
-#include "core/edit/guard/writeguard.h"
-#include "core/net/clusteridentity.h"
-#include "core/net/tlstrust.h"
-#include "core/net/transporterror.h"
-#include "core/net/v2hazard.h"
+#include "core/client/net/clusteridentity.h"
+#include "core/client/net/tls/tlstrust.h"
+#include "core/client/net/transporterror.h"
+#include "core/client/net/v2hazard.h"
+#include "core/edit/writes/guard/writeguard.h"
 #include "core/store/maintenance.h"
 
 #include <QCoreApplication>

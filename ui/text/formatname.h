@@ -5,8 +5,8 @@
 
 namespace etcdscope {
 
-/// Translates the name of a format or of a type of keys, as core/values gives it: "gzip > Text", "OID,
-/// String".
+/// Translates the name of a format or of a type of keys, as core/values/content gives it: "gzip > Text",
+/// "OID, String".
 [[nodiscard]] QString formatName(const QString &english);
 
 } // namespace etcdscope

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/kinetext.h"
 
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "ui/text/storetext.h"
 
 #include <QCoreApplication>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/author.h"
-#include "core/edit/stage/stageapply.h"
-#include "core/edit/writeoutcome.h"
+#include "core/edit/writes/author.h"
+#include "core/edit/writes/stage/stageapply.h"
+#include "core/edit/writes/writeoutcome.h"
 #include "core/store/keystore.h"
 
 #include <QByteArrayList>

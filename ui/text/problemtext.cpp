@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/problemtext.h"
 
-#include "core/validation/conflictmarkers.h"
-#include "core/validation/document.h"
-#include "core/values/configfields.h"
+#include "core/values/content/configfields.h"
+#include "core/values/validation/conflictmarkers.h"
+#include "core/values/validation/document.h"
 #include "ui/text/decodingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/formatname.h"

@@ -2,7 +2,7 @@
 #include "ui/text/snapshotfaultsentence.h"
 
 #include "core/base/printable.h"
-#include "core/snapshot/scratchfile.h"
+#include "core/client/snapshot/scratchfile.h"
 #include "ui/text/format.h"
 
 #include <QCoreApplication>

@@ -3,8 +3,8 @@
 
 #include "core/base/steadytime.h"
 #include "core/base/utf8.h"
-#include "core/keys/feedlag.h"
-#include "core/session/link.h"
+#include "core/connections/session/link.h"
+#include "core/keys/feed/feedlag.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/values/encoding.h"
+#include "core/values/content/encoding.h"
 
 #include <array>
 #include <optional>

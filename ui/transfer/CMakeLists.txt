@@ -1,5 +1,5 @@
-etcdscope_room(
-  ui_transfer
+etcdscope_module(
+  OPTIMISATION low
   SOURCES
   comparisonmodel.cpp
   comparisonmodel.h
@@ -25,22 +25,6 @@ etcdscope_room(
   importoptions.h
   importtext.cpp
   importtext.h
-  namespace/manifestpreview.cpp
-  namespace/manifestpreview.h
-  namespace/manifestsavebar.cpp
-  namespace/manifestsavebar.h
-  namespace/manifestview.cpp
-  namespace/manifestview.h
-  namespace/namespacechoice.cpp
-  namespace/namespacechoice.h
-  namespace/namespacepage.cpp
-  namespace/namespacepage.h
-  namespace/namespacereader.cpp
-  namespace/namespacereader.h
-  namespace/planmodel.cpp
-  namespace/planmodel.h
-  namespace/planview.cpp
-  namespace/planview.h
   openplaces.cpp
   openplaces.h
   placeform.cpp
@@ -57,31 +41,46 @@ etcdscope_room(
   transfertext.h
   transferworkspace.cpp
   transferworkspace.h
+  namespace/manifestpreview.cpp
+  namespace/manifestpreview.h
+  namespace/manifestsavebar.cpp
+  namespace/manifestsavebar.h
+  namespace/manifestview.cpp
+  namespace/manifestview.h
+  namespace/namespacechoice.cpp
+  namespace/namespacechoice.h
+  namespace/namespacepage.cpp
+  namespace/namespacepage.h
+  namespace/namespacereader.cpp
+  namespace/namespacereader.h
+  namespace/planmodel.cpp
+  namespace/planmodel.h
+  namespace/planview.cpp
+  namespace/planview.h
   USES
-  base
-  net
-  validation
-  text
-  kubernetes
-  values
-  preferences
-  profiles
-  store
-  keys
-  query
-  edit
-  history
-  transfer
-  objects
-  session
-  commands
-  widgets
-  ui_text
-  ui_query
-  ui_review
-  ui_workspace
-  ui_values
-  timeline
+  core/base
+  core/text
+  core/values/content
+  core/values/kubernetes
+  core/values/preferences
+  core/client/net
+  core/keys/feed
+  core/keys/query
+  core/keys/search
+  core/edit/writes
+  core/history/revisions
+  core/transfer
+  core/kubernetes
+  core/connections/profiles
+  core/connections/session
+  core/commands
+  core/analysis/timeline
+  ui/text
+  ui/widgets
+  ui/workspace
+  ui/edit/review
+  ui/edit/values
+  ui/keys/query
   LIBRARIES
   Qt6::Gui
   Qt6::Network

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/transfer/ignore/ruledcomparison.h"
-#include "ui/review/differencemodel.h"
+#include "ui/edit/review/differencemodel.h"
 
 #include <QHash>
 #include <QSet>

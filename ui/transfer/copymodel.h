@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/transfer/survey.h"
-#include "ui/review/differencemodel.h"
+#include "ui/edit/review/differencemodel.h"
 
 #include <QHash>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of CopyPage that restores the results of a query from a snapshot.
-#include "core/edit/keyspace.h"
-#include "core/query/query.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/keys/query/query.h"
 #include "ui/transfer/copypage.h"
 #include "ui/transfer/openplaces.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
-#include "ui/widgets/filefield.h"
+#include "ui/widgets/fields/filefield.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/transferrequest.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of CopyPage that starts, follows and resumes a copy.
-#include "core/edit/keyspace.h"
+#include "core/edit/writes/keyspace.h"
 #include "core/transfer/copyjob.h"
 #include "core/transfer/copyrun.h"
 #include "ui/text/errortext.h"

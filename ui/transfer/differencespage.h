@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
+#include "core/base/async/call.h"
 #include "ui/transfer/comparisonmodel.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/surveypage.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/dropdown.h"
 
-#include "ui/widgets/flatshapes.h"
-#include "ui/widgets/formlayout.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/accessibility/taborder.h"
+#include "ui/widgets/layout/formlayout.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/taborder.h"
+#include "ui/widgets/style/flatshapes.h"
+#include "ui/widgets/style/palette.h"
 #include "ui/widgets/textdirection.h"
 #include "ui/workspace/environmentbadge.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/profiles/environment.h"
+#include "core/connections/profiles/environment.h"
 
 #include <QPushButton>
 

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The part of ExportPage that exports into a folder of files.
-#include "core/edit/keyspace.h"
-#include "core/preferences/preferences.h"
+#include "core/edit/writes/keyspace.h"
 #include "core/transfer/folderexport.h"
 #include "core/transfer/foldermemory.h"
 #include "core/transfer/folderwriter.h"
+#include "core/values/preferences/preferences.h"
+#include "ui/edit/values/exittext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/transfer/exportpage.h"
@@ -12,7 +13,6 @@
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
 #include "ui/transfer/transfertext.h"
-#include "ui/values/exittext.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/driverights.h"
 

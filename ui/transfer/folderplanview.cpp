@@ -2,13 +2,13 @@
 #include "ui/transfer/folderplanview.h"
 
 #include "core/base/printable.h"
+#include "ui/edit/values/exittext.h"
 #include "ui/text/format.h"
-#include "ui/values/exittext.h"
-#include "ui/widgets/framerow.h"
-#include "ui/widgets/groupedlist.h"
-#include "ui/widgets/layouts.h"
+#include "ui/widgets/layout/framerow.h"
+#include "ui/widgets/layout/layouts.h"
+#include "ui/widgets/lists/groupedlist.h"
 #include "ui/widgets/noteline.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QCheckBox>
 #include <QStringList>

@@ -2,16 +2,16 @@
 #include "ui/transfer/ignoreform.h"
 
 #include "core/base/printable.h"
-#include "core/edit/keyspace.h"
-#include "core/preferences/preferences.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/values/preferences/preferences.h"
 #include "ui/text/keytext.h"
 #include "ui/transfer/placeform.h"
-#include "ui/widgets/formlayout.h"
-#include "ui/widgets/layouts.h"
+#include "ui/widgets/accessibility/taborder.h"
+#include "ui/widgets/layout/formlayout.h"
+#include "ui/widgets/layout/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/taborder.h"
 
 #include <QCheckBox>
 #include <QJsonArray>

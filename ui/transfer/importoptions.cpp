@@ -3,8 +3,8 @@
 
 #include "ui/text/importfaulttext.h"
 #include "ui/transfer/importtext.h"
-#include "ui/widgets/charsetbox.h"
-#include "ui/widgets/formlayout.h"
+#include "ui/widgets/fields/charsetbox.h"
+#include "ui/widgets/layout/formlayout.h"
 
 #include <QCheckBox>
 #include <QComboBox>

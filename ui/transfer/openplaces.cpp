@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/openplaces.h"
 
-#include "core/edit/keyspace.h"
+#include "core/edit/writes/keyspace.h"
 #include "ui/workspace/environmentlook.h"
 #include "ui/workspace/writetarget.h"
 

@@ -3,7 +3,7 @@
 
 #include "core/transfer/keysource.h"
 #include "ui/transfer/openplaces.h"
-#include "ui/workspace/typedrevision.h"
+#include "ui/workspace/fields/typedrevision.h"
 
 #include <QWidget>
 

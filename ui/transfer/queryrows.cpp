@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/queryrows.h"
 
-#include "core/keys/keymatcher.h"
-#include "core/query/query.h"
-#include "ui/query/queryfield.h"
-#include "ui/query/queryline.h"
+#include "core/keys/query/query.h"
+#include "core/keys/search/keymatcher.h"
+#include "ui/keys/query/queryfield.h"
+#include "ui/keys/query/queryline.h"
 #include "ui/text/keytext.h"
 #include "ui/text/query/querysentences.h"
-#include "ui/widgets/formlayout.h"
+#include "ui/widgets/layout/formlayout.h"
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/readingline.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
-#include "core/query/querytally.h"
-#include "core/query/querytext.h"
+#include "core/base/async/call.h"
+#include "core/keys/query/language/querytext.h"
+#include "core/keys/query/querytally.h"
 #include "core/transfer/keysource.h"
 
 #include <QObject>

@@ -3,7 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/transfer/import/importchoice.h"
-#include "ui/widgets/namefit.h"
+#include "ui/widgets/lists/namefit.h"
 
 #include <QString>
 

@@ -2,12 +2,12 @@
 #include "ui/transfer/transferpage.h"
 
 #include "ui/transfer/transfertext.h"
-#include "ui/widgets/card.h"
+#include "ui/widgets/accessibility/taborder.h"
 #include "ui/widgets/jobbar.h"
-#include "ui/widgets/layouts.h"
+#include "ui/widgets/layout/card.h"
+#include "ui/widgets/layout/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/taborder.h"
 #include "ui/workspace/pageframe.h"
 
 #include <QApplication>

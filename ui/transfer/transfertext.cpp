@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/transfertext.h"
 
-#include "core/net/v2hazard.h"
+#include "core/client/net/v2hazard.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/importfaulttext.h"

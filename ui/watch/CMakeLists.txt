@@ -1,5 +1,5 @@
-etcdscope_room(
-  ui_watch
+etcdscope_module(
+  OPTIMISATION low
   SOURCES
   eventmodel.cpp
   eventmodel.h
@@ -16,23 +16,20 @@ etcdscope_room(
   watchworkspace.cpp
   watchworkspace.h
   USES
-  base
-  text
-  values
-  kubernetes
-  preferences
-  store
-  keys
-  query
-  edit
-  history
-  watch
-  session
-  widgets
-  ui_workspace
-  ui_query
-  ui_values
-  ui_text
+  core/base
+  core/values/content
+  core/values/kubernetes
+  core/values/preferences
+  core/store
+  core/keys/index
+  core/edit/writes
+  core/history/watch
+  core/connections/session
+  ui/text
+  ui/widgets
+  ui/workspace
+  ui/edit/values
+  ui/keys/query
   LIBRARIES
   Qt6::Gui
   Qt6::Network

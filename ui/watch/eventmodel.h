@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
-#include "core/base/slicer.h"
-#include "core/values/encoding.h"
-#include "core/watch/eventlog.h"
-#include "core/watch/eventmatcher.h"
+#include "core/base/async/call.h"
+#include "core/base/async/slicer.h"
+#include "core/history/watch/eventlog.h"
+#include "core/history/watch/eventmatcher.h"
+#include "core/values/content/encoding.h"
 
 #include <QAbstractTableModel>
 #include <QModelIndex>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/watch/eventlog.h"
+#include "core/history/watch/eventlog.h"
 
 #include <QObject>
 #include <QSet>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/watch/replaybar.h"
 
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "ui/text/errortext.h"
 #include "ui/text/keytext.h"
 #include "ui/text/pendingtext.h"
-#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/flatstyle.h"
 #include "ui/workspace/apiswitch.h"
 #include "ui/workspace/workspace.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/watch/replay.h"
-#include "ui/widgets/framerow.h"
+#include "core/history/watch/replay.h"
+#include "ui/widgets/layout/framerow.h"
 
 #include <QPointer>
 #include <QWidget>

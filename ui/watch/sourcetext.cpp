@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/watch/sourcetext.h"
 
-#include "core/watch/replay.h"
-#include "core/watch/watcher.h"
+#include "core/history/watch/replay.h"
+#include "core/history/watch/watcher.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"

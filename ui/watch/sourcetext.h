@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/widgets/listcell.h"
+#include "ui/widgets/lists/listcell.h"
 
 #include <QCoreApplication>
 

@@ -1,20 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/watch/watchsheet.h"
 
-#include "core/base/onworker.h"
-#include "core/preferences/preferences.h"
-#include "core/session/session.h"
-#include "core/watch/eventmatcher.h"
-#include "ui/query/queryfield.h"
+#include "core/base/async/onworker.h"
+#include "core/connections/session/session.h"
+#include "core/history/watch/eventmatcher.h"
+#include "core/values/preferences/preferences.h"
+#include "ui/keys/query/queryfield.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/query/querysentences.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/style/palette.h"
 #include "ui/workspace/apiswitch.h"
-#include "ui/workspace/prefixfield.h"
+#include "ui/workspace/fields/prefixfield.h"
+#include "ui/workspace/fields/typedtext.h"
 #include "ui/workspace/readingline.h"
-#include "ui/workspace/typedtext.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/history/watch/watcher.h"
 #include "core/store/keyranges.h"
-#include "core/watch/watcher.h"
-#include "ui/workspace/effectsheet.h"
-#include "ui/workspace/typedrevision.h"
+#include "ui/workspace/fields/typedrevision.h"
+#include "ui/workspace/sheets/effectsheet.h"
 
 #include <QTimer>
 

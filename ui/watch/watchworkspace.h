@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/watch/savedwatch.h"
-#include "core/watch/watcher.h"
+#include "core/history/watch/savedwatch.h"
+#include "core/history/watch/watcher.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/workspacespec.h"
 

@@ -1,156 +1,158 @@
-etcdscope_room(
-  widgets
+etcdscope_module(
+  OPTIMISATION medium
   SOURCES
-  accessibility.cpp
-  accessibility.h
-  altgr.h
-  announce.cpp
-  announce.h
-  brackets.cpp
-  brackets.h
-  card.cpp
-  card.h
-  charsetbox.cpp
-  charsetbox.h
   chartline.cpp
   chartline.h
-  codeeditor.cpp
-  codeeditor.h
-  codeeditorcommands.cpp
-  codeeditorendings.cpp
-  codeeditorinput.cpp
-  codeeditorpainting.cpp
-  codeeditorreplace.cpp
-  columnpolicy.cpp
-  columnpolicy.h
-  configoutline.cpp
-  configoutline.h
   cutlabel.cpp
   cutlabel.h
-  diffrows.cpp
-  diffrows.h
-  editorcommand.cpp
-  editorcommand.h
-  editormasks.cpp
-  editormasks.h
-  editoroptions.cpp
-  editoroptions.h
-  emptyview.cpp
-  emptyview.h
-  filefield.cpp
-  filefield.h
-  filterfield.cpp
-  filterfield.h
-  findbar.cpp
-  findbar.h
-  flatcells.cpp
-  flatcells.h
-  flatshapes.cpp
-  flatshapes.h
-  flatstyle.cpp
-  flatstyle.h
-  folding.cpp
-  folding.h
-  formlayout.cpp
-  formlayout.h
-  framerow.cpp
-  framerow.h
-  glyphs.cpp
-  glyphs.h
-  groupedlist.cpp
-  groupedlist.h
-  groupedlistmodel.cpp
-  groupedlistmodel.h
-  groupsorter.cpp
-  groupsorter.h
-  gutter.cpp
-  gutter.h
-  headersort.cpp
-  headersort.h
-  hexaccessible.cpp
-  hexaccessible.h
-  hexedits.cpp
-  hexedits.h
-  hexinput.cpp
-  hexlayout.cpp
-  hexlayout.h
-  hexpainting.cpp
-  hexview.cpp
-  hexview.h
-  indentation.cpp
-  indentation.h
-  interfacefont.h
   jobbar.cpp
   jobbar.h
   keyhint.cpp
   keyhint.h
   keylabel.cpp
   keylabel.h
-  layouts.cpp
-  layouts.h
-  linerow.cpp
-  linerow.h
-  listandpage.cpp
-  listandpage.h
-  listcell.cpp
-  listcell.h
-  listhabits.cpp
-  listhabits.h
-  maskcopier.cpp
-  maskcopier.h
-  maskframe.cpp
-  maskframe.h
-  maskview.cpp
-  maskview.h
   menubutton.cpp
   menubutton.h
   messagebar.cpp
   messagebar.h
-  namefit.cpp
-  namefit.h
   noteline.cpp
   noteline.h
-  pagestack.h
-  palette.cpp
-  palette.h
-  passwordfield.cpp
-  passwordfield.h
-  patternfield.cpp
-  patternfield.h
   plaintext.cpp
   plaintext.h
-  rowtable.cpp
-  rowtable.h
-  rowtextview.cpp
-  rowtextview.h
-  selectedlines.cpp
-  selectedlines.h
-  softbreaks.cpp
-  softbreaks.h
-  spacedtextedit.cpp
-  spacedtextedit.h
+  popover.cpp
+  popover.h
   statusdot.cpp
   statusdot.h
-  syntaxcolours.cpp
-  syntaxcolours.h
-  systemkeys.h
-  tabcapture.cpp
-  tabcapture.h
-  taborder.cpp
-  taborder.h
   textdirection.h
-  titledrow.h
-  valueclipboard.cpp
-  valueclipboard.h
-  viewhint.cpp
-  viewhint.h
-  wrappingrow.cpp
-  wrappingrow.h
+  accessibility/accessibility.cpp
+  accessibility/accessibility.h
+  accessibility/altgr.h
+  accessibility/announce.cpp
+  accessibility/announce.h
+  accessibility/systemkeys.h
+  accessibility/taborder.cpp
+  accessibility/taborder.h
+  editor/brackets.cpp
+  editor/brackets.h
+  editor/codeeditor.cpp
+  editor/codeeditor.h
+  editor/codeeditorcommands.cpp
+  editor/codeeditorendings.cpp
+  editor/codeeditorinput.cpp
+  editor/codeeditorpainting.cpp
+  editor/codeeditorreplace.cpp
+  editor/configoutline.cpp
+  editor/configoutline.h
+  editor/diffrows.cpp
+  editor/diffrows.h
+  editor/editorcommand.cpp
+  editor/editorcommand.h
+  editor/editormasks.cpp
+  editor/editormasks.h
+  editor/editoroptions.cpp
+  editor/editoroptions.h
+  editor/findbar.cpp
+  editor/findbar.h
+  editor/folding.cpp
+  editor/folding.h
+  editor/gutter.cpp
+  editor/gutter.h
+  editor/indentation.cpp
+  editor/indentation.h
+  editor/linerow.cpp
+  editor/linerow.h
+  editor/maskcopier.cpp
+  editor/maskcopier.h
+  editor/maskframe.cpp
+  editor/maskframe.h
+  editor/maskview.cpp
+  editor/maskview.h
+  editor/rowtextview.cpp
+  editor/rowtextview.h
+  editor/selectedlines.cpp
+  editor/selectedlines.h
+  editor/softbreaks.cpp
+  editor/softbreaks.h
+  editor/spacedtextedit.cpp
+  editor/spacedtextedit.h
+  editor/syntaxcolours.cpp
+  editor/syntaxcolours.h
+  editor/tabcapture.cpp
+  editor/tabcapture.h
+  editor/valueclipboard.cpp
+  editor/valueclipboard.h
+  fields/charsetbox.cpp
+  fields/charsetbox.h
+  fields/filefield.cpp
+  fields/filefield.h
+  fields/filterfield.cpp
+  fields/filterfield.h
+  fields/passwordfield.cpp
+  fields/passwordfield.h
+  fields/patternfield.cpp
+  fields/patternfield.h
+  hex/hexaccessible.cpp
+  hex/hexaccessible.h
+  hex/hexedits.cpp
+  hex/hexedits.h
+  hex/hexinput.cpp
+  hex/hexlayout.cpp
+  hex/hexlayout.h
+  hex/hexpainting.cpp
+  hex/hexview.cpp
+  hex/hexview.h
+  layout/card.cpp
+  layout/card.h
+  layout/formlayout.cpp
+  layout/formlayout.h
+  layout/framerow.cpp
+  layout/framerow.h
+  layout/layouts.cpp
+  layout/layouts.h
+  layout/pagestack.h
+  layout/titledrow.h
+  layout/wrappingrow.cpp
+  layout/wrappingrow.h
+  lists/columnpolicy.cpp
+  lists/columnpolicy.h
+  lists/emptyview.cpp
+  lists/emptyview.h
+  lists/groupedlist.cpp
+  lists/groupedlist.h
+  lists/groupedlistmodel.cpp
+  lists/groupedlistmodel.h
+  lists/groupsorter.cpp
+  lists/groupsorter.h
+  lists/headersort.cpp
+  lists/headersort.h
+  lists/listandpage.cpp
+  lists/listandpage.h
+  lists/listcell.cpp
+  lists/listcell.h
+  lists/listhabits.cpp
+  lists/listhabits.h
+  lists/namefit.cpp
+  lists/namefit.h
+  lists/rowtable.cpp
+  lists/rowtable.h
+  lists/viewhint.cpp
+  lists/viewhint.h
+  style/flatcells.cpp
+  style/flatcells.h
+  style/flatshapes.cpp
+  style/flatshapes.h
+  style/flatstyle.cpp
+  style/flatstyle.h
+  style/glyphs.cpp
+  style/glyphs.h
+  style/interfacefont.h
+  style/palette.cpp
+  style/palette.h
   USES
-  base
-  text
-  values
-  ui_text
+  core/base
+  core/text
+  core/values/content
+  ui/text
   LIBRARIES
   Qt6::Gui
   Qt6::Widgets)

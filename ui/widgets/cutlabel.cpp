@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/cutlabel.h"
 
-#include "ui/widgets/namefit.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/lists/namefit.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/palette.h"
 #include "ui/widgets/textdirection.h"
 
 #include <QHelpEvent>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/job.h"
+#include "core/base/async/job.h"
 
 #include <QPointer>
 #include <QProgressBar>

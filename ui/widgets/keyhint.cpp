@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/keyhint.h"
 
-#include "ui/widgets/flatshapes.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/style/flatshapes.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QPainter>
 

@@ -2,10 +2,10 @@
 #include "ui/widgets/keylabel.h"
 
 #include "core/base/printable.h"
-#include "ui/widgets/accessibility.h"
-#include "ui/widgets/namefit.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/accessibility/accessibility.h"
+#include "ui/widgets/lists/namefit.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/menubutton.h"
-#include "ui/widgets/glyphs.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/glyphs.h"
 
 #include <QAction>
 #include <QPoint>

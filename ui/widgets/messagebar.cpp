@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/messagebar.h"
 
-#include "ui/widgets/accessibility.h"
-#include "ui/widgets/announce.h"
-#include "ui/widgets/glyphs.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/accessibility/accessibility.h"
+#include "ui/widgets/accessibility/announce.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/glyphs.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/noteline.h"
 
-#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/flatstyle.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

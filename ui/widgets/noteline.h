@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/widgets/glyphs.h"
+#include "ui/widgets/style/glyphs.h"
 
 #include <QWidget>
 

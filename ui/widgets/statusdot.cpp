@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/statusdot.h"
 
-#include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QIcon>
 #include <QPainter>

@@ -1,5 +1,5 @@
-etcdscope_room(
-  ui_workspace
+etcdscope_module(
+  OPTIMISATION low
   SOURCES
   actionregistry.cpp
   actionregistry.h
@@ -15,22 +15,14 @@ etcdscope_room(
   commandoffer.cpp
   commandoffer.h
   commandplaces.h
-  confirmationfield.cpp
-  confirmationfield.h
   driverights.cpp
   driverights.h
-  durationbox.cpp
-  durationbox.h
-  effectsheet.cpp
-  effectsheet.h
   environmentbadge.cpp
   environmentbadge.h
   environmentlook.cpp
   environmentlook.h
   finder.cpp
   finder.h
-  formkeys.cpp
-  formkeys.h
   ignoredchecksdialog.cpp
   ignoredchecksdialog.h
   itempage.cpp
@@ -46,37 +38,23 @@ etcdscope_room(
   opentabs.h
   pageframe.cpp
   pageframe.h
-  prefixfield.cpp
-  prefixfield.h
   problemlist.cpp
   problemlist.h
-  question.cpp
-  question.h
   readingline.cpp
   readingline.h
   recoveredkeys.cpp
   recoveredkeys.h
+  remark.cpp
+  remark.h
   savepath.cpp
   savepath.h
-  sheet.cpp
-  sheet.h
-  sheetlayer.cpp
-  sheetlayer.h
-  sheetstack.cpp
-  sheetstack.h
   stagedproblems.cpp
   stagedproblems.h
   tablocation.cpp
   tablocation.h
   targetheader.cpp
   targetheader.h
-  timetolivefield.cpp
-  timetolivefield.h
   transferrequest.h
-  typedrevision.cpp
-  typedrevision.h
-  typedtext.cpp
-  typedtext.h
   undobutton.h
   undonote.cpp
   undonote.h
@@ -84,23 +62,47 @@ etcdscope_room(
   workspacespec.h
   writetarget.cpp
   writetarget.h
+  fields/durationbox.cpp
+  fields/durationbox.h
+  fields/prefixfield.cpp
+  fields/prefixfield.h
+  fields/timetolivefield.cpp
+  fields/timetolivefield.h
+  fields/typedrevision.cpp
+  fields/typedrevision.h
+  fields/typedtext.cpp
+  fields/typedtext.h
+  sheets/confirmationfield.cpp
+  sheets/confirmationfield.h
+  sheets/effectsheet.cpp
+  sheets/effectsheet.h
+  sheets/formkeys.cpp
+  sheets/formkeys.h
+  sheets/question.cpp
+  sheets/question.h
+  sheets/sheet.cpp
+  sheets/sheet.h
+  sheets/sheetlayer.cpp
+  sheets/sheetlayer.h
+  sheets/sheetstack.cpp
+  sheets/sheetstack.h
   USES
-  base
-  preferences
-  validation
-  text
-  net
-  store
-  keys
-  query
-  edit
-  transfer
-  values
-  tunnel
-  profiles
-  session
-  widgets
-  ui_text
+  core/base
+  core/text
+  core/values/content
+  core/values/preferences
+  core/values/validation
+  core/store
+  core/keys/feed
+  core/keys/index
+  core/keys/query
+  core/keys/search
+  core/edit/writes
+  core/transfer
+  core/connections/profiles
+  core/connections/session
+  ui/text
+  ui/widgets
   LIBRARIES
   Qt6::Network
   Qt6::Gui

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/apiswitch.h"
 
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "ui/text/format.h"
-#include "ui/widgets/flatstyle.h"
-#include "ui/widgets/layouts.h"
-#include "ui/widgets/taborder.h"
+#include "ui/widgets/accessibility/taborder.h"
+#include "ui/widgets/layout/layouts.h"
+#include "ui/widgets/style/flatstyle.h"
 
 #include <QButtonGroup>
 #include <QEvent>

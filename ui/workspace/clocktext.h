@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/revisionclock.h"
+#include "core/keys/feed/revisionclock.h"
 #include "ui/text/timetext.h"
 
 #include <QDateTime>

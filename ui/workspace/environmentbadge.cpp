@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/environmentbadge.h"
 
-#include "ui/widgets/flatshapes.h"
-#include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/flatshapes.h"
+#include "ui/widgets/style/palette.h"
 #include "ui/workspace/environmentlook.h"
 
 #include <QEvent>

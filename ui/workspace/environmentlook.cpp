@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/environmentlook.h"
 
-#include "ui/widgets/palette.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QCoreApplication>
 #include <QPalette>

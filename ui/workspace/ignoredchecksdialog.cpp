@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/ignoredchecksdialog.h"
 
-#include "core/preferences/preferences.h"
+#include "core/values/preferences/preferences.h"
 #include "ui/text/problemtext.h"
-#include "ui/widgets/columnpolicy.h"
-#include "ui/widgets/emptyview.h"
+#include "ui/widgets/lists/columnpolicy.h"
+#include "ui/widgets/lists/emptyview.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QBoxLayout>

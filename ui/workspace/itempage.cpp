@@ -2,9 +2,9 @@
 #include "ui/workspace/itempage.h"
 
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/framerow.h"
 #include "ui/widgets/keylabel.h"
-#include "ui/widgets/layouts.h"
+#include "ui/widgets/layout/framerow.h"
+#include "ui/widgets/layout/layouts.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"

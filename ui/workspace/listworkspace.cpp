@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/listworkspace.h"
 
-#include "ui/widgets/emptyview.h"
-#include "ui/widgets/filterfield.h"
-#include "ui/widgets/framerow.h"
-#include "ui/widgets/layouts.h"
-#include "ui/widgets/listandpage.h"
+#include "ui/widgets/fields/filterfield.h"
+#include "ui/widgets/layout/framerow.h"
+#include "ui/widgets/layout/layouts.h"
+#include "ui/widgets/lists/emptyview.h"
+#include "ui/widgets/lists/listandpage.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/backbutton.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/location.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/readingline.h"
-#include "ui/workspace/sheet.h"
+#include "ui/workspace/sheets/sheet.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAbstractItemView>

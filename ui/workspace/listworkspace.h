@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/widgets/groupedlist.h"
+#include "ui/widgets/lists/groupedlist.h"
 #include "ui/workspace/actionregistry.h"
-#include "ui/workspace/sheetstack.h"
+#include "ui/workspace/sheets/sheetstack.h"
 #include "ui/workspace/workspace.h"
 
 #include <QIcon>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/locationrow.h"
 
-#include "ui/widgets/framerow.h"
-#include "ui/widgets/layouts.h"
+#include "ui/widgets/layout/framerow.h"
+#include "ui/widgets/layout/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/commandplaces.h"
 #include "ui/workspace/itempage.h"

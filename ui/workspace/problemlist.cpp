@@ -2,14 +2,14 @@
 #include "ui/workspace/problemlist.h"
 
 #include "core/base/printable.h"
-#include "core/keys/keyindex.h"
-#include "core/preferences/preferences.h"
+#include "core/keys/index/keyindex.h"
+#include "core/values/preferences/preferences.h"
 #include "ui/text/problemtext.h"
-#include "ui/widgets/announce.h"
-#include "ui/widgets/flatstyle.h"
-#include "ui/widgets/glyphs.h"
-#include "ui/widgets/layouts.h"
+#include "ui/widgets/accessibility/announce.h"
+#include "ui/widgets/layout/layouts.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/flatstyle.h"
+#include "ui/widgets/style/glyphs.h"
 #include "ui/workspace/ignoredchecksdialog.h"
 
 #include <QBoxLayout>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/validation/problem.h"
+#include "core/values/validation/problem.h"
 
 #include <QPointer>
 #include <QWidget>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/readingline.h"
 
-#include "core/profiles/pastedkey.h"
+#include "core/connections/profiles/pastedkey.h"
 #include "ui/text/query/searchtext.h"
-#include "ui/widgets/announce.h"
+#include "ui/widgets/accessibility/announce.h"
 
 #include <QLineEdit>
 #include <QPushButton>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/searchreading.h"
-#include "core/keys/textfilter.h"
-#include "core/query/query.h"
+#include "core/keys/query/query.h"
+#include "core/keys/search/searchreading.h"
+#include "core/keys/search/textfilter.h"
 #include "ui/widgets/noteline.h"
 
 #include <vector>

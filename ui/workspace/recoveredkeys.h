@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
-#include "core/edit/stage/stagedchange.h"
+#include "core/base/async/call.h"
+#include "core/edit/writes/stage/stagedchange.h"
 
 #include <QByteArray>
 #include <QList>

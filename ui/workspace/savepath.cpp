@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/savepath.h"
 
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "core/store/snapshotinfo.h"
 #include "ui/text/datadir/savetext.h"
-#include "ui/widgets/filefield.h"
+#include "ui/widgets/fields/filefield.h"
 #include "ui/workspace/opentabs.h"
-#include "ui/workspace/question.h"
+#include "ui/workspace/sheets/question.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/stagedproblems.h"
 
-#include "core/edit/guard/writevalidation.h"
-#include "core/edit/keyspace.h"
-#include "core/edit/stage/stageapply.h"
-#include "core/preferences/preferences.h"
-#include "ui/widgets/layouts.h"
+#include "core/edit/writes/guard/writevalidation.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/edit/writes/stage/stageapply.h"
+#include "core/values/preferences/preferences.h"
+#include "ui/widgets/layout/layouts.h"
 #include "ui/workspace/problemlist.h"
 
 #include <utility>

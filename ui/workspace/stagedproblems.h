@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
-#include "core/validation/problem.h"
+#include "core/base/async/call.h"
+#include "core/values/validation/problem.h"
 
 #include <QTimer>
 #include <QWidget>

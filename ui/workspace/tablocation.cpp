@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/tablocation.h"
 
-#include "ui/widgets/glyphs.h"
+#include "ui/widgets/style/glyphs.h"
 #include "ui/workspace/actionregistry.h"
-#include "ui/workspace/sheet.h"
+#include "ui/workspace/sheets/sheet.h"
 
 #include <QAction>
 #include <QCoreApplication>

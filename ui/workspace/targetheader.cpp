@@ -2,7 +2,7 @@
 #include "ui/workspace/targetheader.h"
 
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/layouts.h"
+#include "ui/widgets/layout/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/environmentbadge.h"
 #include "ui/workspace/writetarget.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/undonote.h"
 
-#include "core/base/onworker.h"
-#include "core/edit/keyspace.h"
-#include "core/edit/writeaheadlog.h"
+#include "core/base/async/onworker.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/edit/writes/storage/writeaheadlog.h"
 #include "ui/text/format.h"
 
 #include <QStringList>

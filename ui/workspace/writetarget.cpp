@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/writetarget.h"
 
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "ui/text/connections/tunneltext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/kinetext.h"

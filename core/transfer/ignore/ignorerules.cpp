@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/ignore/ignorerules.h"
 
-#include "core/query/querytree.h"
+#include "core/keys/query/language/querytree.h"
 
 #include <QRegularExpression>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/preferences/formatrules.h"
 #include "core/transfer/ignore/wordpairs.h"
-#include "core/values/fields.h"
+#include "core/values/content/fields.h"
+#include "core/values/preferences/formatrules.h"
 
 #include <QString>
 #include <QStringList>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/ignore/ruledcomparison.h"
 
-#include "core/query/querytree.h"
+#include "core/keys/query/language/querytree.h"
 #include "core/text/naturalorder.h"
 
 #include <algorithm>

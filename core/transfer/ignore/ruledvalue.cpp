@@ -2,12 +2,12 @@
 #include "core/transfer/ignore/ruledvalue.h"
 
 #include "core/base/utf8.h"
-#include "core/query/fieldfinder.h"
-#include "core/query/valuefields.h"
-#include "core/values/configfields.h"
-#include "core/values/maskedlines.h"
-#include "core/values/notation.h"
-#include "core/values/secret.h"
+#include "core/keys/query/fields/fieldfinder.h"
+#include "core/keys/query/fields/valuefields.h"
+#include "core/values/content/configfields.h"
+#include "core/values/content/notation.h"
+#include "core/values/content/secrets/maskedlines.h"
+#include "core/values/content/secrets/secret.h"
 
 #include <algorithm>
 #include <iterator>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/transfer/ignore/ignorerules.h"
-#include "core/values/secretrules.h"
-#include "core/values/valuetext.h"
+#include "core/values/content/secrets/secretrules.h"
+#include "core/values/content/valuetext.h"
 
 #include <QSet>
 

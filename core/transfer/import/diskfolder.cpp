@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/import/diskfolder.h"
 
-#include "core/base/fileaccess.h"
+#include "core/base/files/fileaccess.h"
 
 #include <QFile>
 #include <QRandomGenerator>

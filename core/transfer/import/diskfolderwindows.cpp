@@ -5,9 +5,9 @@
 
 #ifdef Q_OS_WIN
 
-#include "core/base/filepaths.h"
+#include "core/base/files/filepaths.h"
+#include "core/base/files/windowsfile.h"
 #include "core/base/utf8.h"
-#include "core/base/windowsfile.h"
 
 #include <QScopeGuard>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/filepaths.h"
+#include "core/base/files/filepaths.h"
 
 #include <QByteArray>
 #include <QByteArrayList>

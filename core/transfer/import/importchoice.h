@@ -3,7 +3,7 @@
 
 #include "core/store/completeness.h"
 #include "core/text/textinput.h"
-#include "core/values/decodingerror.h"
+#include "core/values/content/decodingerror.h"
 
 #include <QByteArray>
 #include <QStringList>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/text/textinput.h"
 #include "core/transfer/import/textreaders.h"
-#include "core/values/formats/formats.h"
-#include "core/values/notation.h"
-#include "core/values/settingstext.h"
+#include "core/values/content/formats/formats.h"
+#include "core/values/content/notation.h"
+#include "core/values/content/settingstext.h"
 
 #include <algorithm>
 #include <cctype>

@@ -5,8 +5,8 @@
 #include "core/transfer/import/csvlayout.h"
 #include "core/transfer/import/textreaders.h"
 #include "core/transfer/readableexport.h"
-#include "core/values/formats/formats.h"
-#include "core/values/syntaxdetection.h"
+#include "core/values/content/formats/formats.h"
+#include "core/values/content/syntaxdetection.h"
 
 #include <QFileInfo>
 #include <QHash>

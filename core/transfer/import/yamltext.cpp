@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/import/yamltext.h"
 
-#include "core/values/jsonscanner.h"
-#include "core/values/notation.h"
+#include "core/values/content/json/jsonscanner.h"
+#include "core/values/content/notation.h"
 
 #include <QByteArrayView>
 

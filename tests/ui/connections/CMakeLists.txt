@@ -1,21 +1,23 @@
 etcdscope_tests(
   ui_connections
   USES
-  base
-  text
-  net
-  rpc
-  store
-  keys
-  edit
-  profiles
-  session
-  commands
-  widgets
-  ui_workspace
-  ui_keys
-  ui_connections
-  ui_window
+  core/base
+  core/text
+  core/client/net
+  core/client/rpc
+  core/store
+  core/keys/feed
+  core/keys/index
+  core/keys/search
+  core/edit/writes
+  core/connections/profiles
+  core/connections/session
+  core/commands
+  ui/widgets
+  ui/workspace
+  ui/keys/page
+  ui/connections
+  ui/window/frame
   testsupport
   LIBRARIES
   Qt6::Network

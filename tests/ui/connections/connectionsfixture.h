@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/profiles/memorysecretstore.h"
-#include "core/profiles/profilestore.h"
-#include "core/profiles/secretkeeper.h"
+#include "core/connections/profiles/memorysecretstore.h"
+#include "core/connections/profiles/profilestore.h"
+#include "core/connections/profiles/secretkeeper.h"
 #include "ui/connections/connections.h"
 
 #include <QSignalSpy>

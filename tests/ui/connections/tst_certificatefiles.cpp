@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/shellcommand.h"
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/opensslfolder.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/connections/connectionsfixture.h"
+#include "ui/connections/form/tlsgroup.h"
 #include "ui/connections/secretdialog.h"
-#include "ui/connections/tlsgroup.h"
 
 #include <QApplication>
 #include <QFile>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
 #include "tests/ui/connections/connectionsfixture.h"
-#include "ui/connections/profileform.h"
+#include "ui/connections/diagnosis/testdialog.h"
+#include "ui/connections/form/profileform.h"
 #include "ui/connections/secretdialog.h"
-#include "ui/connections/testdialog.h"
 
 #include <QAbstractButton>
 #include <QApplication>

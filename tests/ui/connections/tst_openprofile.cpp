@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/livefeed.h"
-#include "core/net/tlsidentity.h"
-#include "core/session/profilesettings.h"
+#include "core/client/net/tls/tlsidentity.h"
+#include "core/connections/session/profilesettings.h"
+#include "core/keys/feed/livefeed.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/connections/connectionsfixture.h"
+#include "ui/connections/diagnosis/testdialog.h"
 #include "ui/connections/secretdialog.h"
-#include "ui/connections/testdialog.h"
 #include "ui/connections/tlstext.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QAbstractButton>
 #include <QApplication>

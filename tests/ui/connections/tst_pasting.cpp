@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/profiles/foreignconnections.h"
+#include "core/connections/profiles/foreignconnections.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/connections/connectionsfixture.h"
+#include "ui/connections/form/profileform.h"
 #include "ui/connections/importdialog.h"
-#include "ui/connections/profileform.h"
-#include "ui/widgets/charsetbox.h"
+#include "ui/widgets/fields/charsetbox.h"
 #include "ui/widgets/messagebar.h"
 
 #include <QApplication>

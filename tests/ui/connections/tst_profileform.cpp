@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/session/profilesettings.h"
+#include "core/connections/session/profilesettings.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/connections/connectionsfixture.h"
+#include "ui/connections/form/profileform.h"
 #include "ui/connections/importdialog.h"
-#include "ui/connections/profileform.h"
 #include "ui/connections/secretdialog.h"
 
 #include <QApplication>

@@ -3,7 +3,7 @@
 
 #include "tests/support/claim.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QAbstractItemView>
 #include <QAction>

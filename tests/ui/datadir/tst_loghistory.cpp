@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/keyspace.h"
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
+#include "core/edit/writes/keyspace.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/realmember.h"
 #include "tests/support/serverfiles.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/sessionview.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAbstractItemView>

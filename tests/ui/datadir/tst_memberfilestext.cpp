@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/storedfiles.h"
-#include "core/snapshot/snapshotcontents.h"
+#include "core/analysis/datadir/storedfiles.h"
+#include "core/client/snapshot/snapshotcontents.h"
 #include "tests/support/realmember.h"
 #include "ui/text/datadir/losstext.h"
 #include "ui/text/datadir/membertext.h"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/snapshotopening.h"
+#include "core/analysis/datadir/snapshotopening.h"
 #include "tests/support/shareddata.h"
 #include "tests/ui/window/clusterfixture.h"
 #include "tests/ui/window/viewaudit.h"
 #include "tests/unit/datadir/pastedcommands.h"
-#include "ui/datadir/quorumguide.h"
-#include "ui/widgets/flatstyle.h"
-#include "ui/widgets/palette.h"
+#include "ui/analysis/datadir/quorumguide.h"
+#include "ui/widgets/style/flatstyle.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QClipboard>
 #include <QComboBox>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/scriptformat.h"
-#include "core/objects/objectcheck.h"
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
+#include "core/kubernetes/objectcheck.h"
 #include "core/transfer/exportformat.h"
 #include "core/transfer/folderexport.h"
 #include "tests/support/claim.h"
@@ -12,7 +12,7 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/sessionview.h"
 #include "ui/workspace/opentabs.h"
 #include "ui/workspace/recoveredkeys.h"
 #include "ui/workspace/savepath.h"

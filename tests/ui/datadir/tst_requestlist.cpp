@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/heartbeat.h"
+#include "core/base/async/heartbeat.h"
 #include "tests/support/madelog.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/datadir/filespagefixture.h"
-#include "ui/datadir/requestmodel.h"
-#include "ui/datadir/statuspanel.h"
+#include "ui/analysis/datadir/requestmodel.h"
+#include "ui/analysis/datadir/statuspanel.h"
 
 #include <QApplication>
 #include <QDir>

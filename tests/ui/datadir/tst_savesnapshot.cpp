@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/realmember.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/viewaudit.h"
-#include "ui/datadir/restorecommandsview.h"
-#include "ui/datadir/savesnapshotdialog.h"
-#include "ui/window/closing.h"
-#include "ui/window/sessionview.h"
+#include "ui/analysis/datadir/restorecommandsview.h"
+#include "ui/analysis/datadir/savesnapshotdialog.h"
+#include "ui/window/frame/closing.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QFileDialog>
 #include <QLabel>

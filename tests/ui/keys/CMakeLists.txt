@@ -6,25 +6,27 @@ etcdscope_tests(
   memorykeystore.cpp
   memorykeystore.h
   USES
-  base
-  net
-  rpc
-  store
-  text
-  values
-  keys
-  query
-  edit
-  session
-  profiles
-  commands
-  models
-  widgets
-  ui_workspace
-  ui_keys
+  core/base
+  core/client/net
+  core/client/rpc
+  core/store
+  core/text
+  core/values/content
+  core/keys/feed
+  core/keys/index
+  core/keys/search
+  core/keys/query
+  core/edit/writes
+  core/connections/session
+  core/connections/profiles
+  core/commands
+  core/models
+  ui/widgets
+  ui/workspace
+  ui/keys/page
   testdoubles
   testsupport
-  timeline
+  core/analysis/timeline
   LIBRARIES
   Qt6::Network
   Qt6::Widgets)

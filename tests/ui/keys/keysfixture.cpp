@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/ui/keys/keysfixture.h"
 
-#include "core/edit/openkey.h"
+#include "core/edit/writes/openkey.h"
 #include "core/models/keytreemodel.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/hexview.h"
-#include "ui/widgets/listandpage.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/hex/hexview.h"
+#include "ui/widgets/lists/listandpage.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/tablocation.h"
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/session/session.h"
-#include "core/timeline/sessionobservers.h"
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/connections/session/session.h"
 #include "tests/ui/keys/memorykeystore.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/keytree/keytreeview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/keys/tree/keytreeview.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/opentabs.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tests/ui/keys/memorykeystore.h"
 #include "core/base/steadytime.h"
+#include "tests/ui/keys/memorykeystore.h"
 
 #include <QTimer>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/keytree/keytreeview.h"
+#include "ui/keys/tree/keytreeview.h"
 
 #include <QByteArrayList>
 #include <QImage>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/openkey.h"
+#include "core/edit/writes/openkey.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/shortcutconflicts.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/keyeditor/timetolivepanel.h"
-#include "ui/keytree/keytreedelegate.h"
-#include "ui/widgets/emptyview.h"
+#include "ui/coordination/ttl/timetolivepanel.h"
+#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/widgets/lists/emptyview.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/workspace/timetolivefield.h"
+#include "ui/workspace/fields/timetolivefield.h"
 
 #include <QAbstractButton>
 #include <QApplication>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Open in External Editor against a real etcd. The "editor" exits at once, and the tests save its file.
-#include "core/base/owneronly.h"
-#include "core/edit/openkey.h"
-#include "core/edit/stage/stageapply.h"
-#include "core/values/valuedecoder.h"
+#include "core/base/files/owneronly.h"
+#include "core/edit/writes/openkey.h"
+#include "core/edit/writes/stage/stageapply.h"
+#include "core/values/content/valuedecoder.h"
 #include "tests/support/etcdserver.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/keyeditor/external/editorcommand.h"
-#include "ui/keyeditor/external/externalfile.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/keys/editor/external/editorcommand.h"
+#include "ui/keys/editor/external/externalfile.h"
+#include "ui/widgets/editor/codeeditor.h"
 #include "ui/widgets/messagebar.h"
 
 #include <QApplication>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/openkey.h"
+#include "core/edit/writes/openkey.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/timing.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/emptyview.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/lists/emptyview.h"
 
 #include <QAbstractButton>
 #include <QApplication>

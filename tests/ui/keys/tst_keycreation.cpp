@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/openkey.h"
+#include "core/edit/writes/openkey.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/emptyview.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/lists/emptyview.h"
 #include "ui/widgets/messagebar.h"
 
 #include <QApplication>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/keyspace.h"
-#include "core/edit/openkey.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/edit/writes/openkey.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/keylist/keybrowser.h"
-#include "ui/keylist/results/resultbar.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/widgets/emptyview.h"
-#include "ui/widgets/palette.h"
+#include "ui/keys/browser/keybrowser.h"
+#include "ui/keys/browser/results/resultbar.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/widgets/lists/emptyview.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QApplication>
 #include <QLineEdit>

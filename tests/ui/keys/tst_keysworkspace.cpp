@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/openkey.h"
+#include "core/edit/writes/openkey.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/keytree/keytreedelegate.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/emptyview.h"
-#include "ui/widgets/hexview.h"
+#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/hex/hexview.h"
+#include "ui/widgets/lists/emptyview.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/finder.h"
 

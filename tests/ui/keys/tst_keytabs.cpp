@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/openkey.h"
-#include "core/preferences/preferences.h"
+#include "core/edit/writes/openkey.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/keyeditor/keytabbar.h"
-#include "ui/values/valueeditor.h"
-#include "ui/values/valuefiles.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/edit/values/valueeditor.h"
+#include "ui/edit/values/valuefiles.h"
+#include "ui/keys/editor/keytabbar.h"
+#include "ui/widgets/editor/codeeditor.h"
 
 #include <QApplication>
 #include <QFile>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/steadytime.h"
-#include "core/keys/rowdetails.h"
+#include "core/keys/feed/rowdetails.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/keys/keyindextesting.h"
-#include "ui/keytree/keycolumns.h"
-#include "ui/keytree/keyselection.h"
-#include "ui/keytree/keytreedelegate.h"
-#include "ui/keytree/keytreeview.h"
+#include "ui/keys/tree/keycolumns.h"
+#include "ui/keys/tree/keyselection.h"
+#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/keys/tree/keytreeview.h"
 
 #include <QAbstractItemModelTester>
 #include <QAccessible>

@@ -5,7 +5,7 @@
 #include "ui/text/errortext.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
-#include "ui/workspace/typedtext.h"
+#include "ui/workspace/fields/typedtext.h"
 
 #include <QSet>
 #include <QTest>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/heartbeat.h"
+#include "core/base/async/heartbeat.h"
 #include "tests/support/dragposition.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"
 #include "tests/support/waiting.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/values/valueeditor.h"
-#include "ui/values/valuefiles.h"
-#include "ui/values/valuereader.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/hexview.h"
+#include "ui/edit/values/valueeditor.h"
+#include "ui/edit/values/valuefiles.h"
+#include "ui/edit/values/valuereader.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/hex/hexview.h"
 #include "ui/widgets/messagebar.h"
 
 #include <QApplication>

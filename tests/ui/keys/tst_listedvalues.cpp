@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Values, sizes and times that the tree shows beside the keys of a real etcd.
+#include "core/analysis/timeline/sessionobservers.h"
 #include "core/base/steadytime.h"
-#include "core/keys/rowdetails.h"
+#include "core/connections/session/session.h"
+#include "core/keys/feed/rowdetails.h"
 #include "core/models/keytreemodel.h"
-#include "core/session/session.h"
-#include "core/timeline/sessionobservers.h"
 #include "tests/support/etcdserver.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/keytree/keytreedelegate.h"
-#include "ui/keytree/keytreeview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/keys/tree/keytreeview.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/opentabs.h"
 #include "ui/workspace/tablocation.h"

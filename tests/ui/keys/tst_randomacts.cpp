@@ -3,7 +3,7 @@
 // Actions, buttons and keys in an order that nobody has thought of, while others write and the store comes
 // and goes. Nothing may crash, and in the end the window shows what the store has. ETCDSCOPE_SEEDS=100 tries
 // more orders.
-#include "core/edit/openkey.h"
+#include "core/edit/writes/openkey.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/keyspace.h"
-#include "core/edit/openkey.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/edit/writes/openkey.h"
 #include "core/models/keytreemodel.h"
-#include "core/preferences/preferences.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/keylist/keybrowser.h"
-#include "ui/keylist/results/resulttable.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/keys/browser/keybrowser.h"
+#include "ui/keys/browser/results/resulttable.h"
+#include "ui/widgets/editor/codeeditor.h"
 
 #include <QApplication>
 #include <QContextMenuEvent>

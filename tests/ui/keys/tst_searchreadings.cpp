@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/profiles/pastedkey.h"
+#include "core/connections/profiles/pastedkey.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/keylist/search/exactrow.h"
-#include "ui/keylist/search/searchbar.h"
-#include "ui/widgets/emptyview.h"
+#include "ui/keys/browser/search/exactrow.h"
+#include "ui/keys/browser/search/searchbar.h"
+#include "ui/widgets/lists/emptyview.h"
 #include "ui/workspace/readingline.h"
 
 #include <QAbstractItemView>

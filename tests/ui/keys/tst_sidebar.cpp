@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/keyspace.h"
-#include "core/edit/openkey.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/edit/writes/openkey.h"
 #include "core/models/keytreemodel.h"
-#include "core/preferences/preferences.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/idle.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "tests/ui/keys/paintedrows.h"
-#include "ui/keylist/results/resultdelegate.h"
-#include "ui/keylist/results/resulttable.h"
-#include "ui/keytree/keytreedelegate.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/keys/browser/results/resultdelegate.h"
+#include "ui/keys/browser/results/resulttable.h"
+#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/widgets/editor/codeeditor.h"
 
 #include <QAbstractButton>
 #include <QApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/keyspace.h"
+#include "core/edit/writes/keyspace.h"
 #include "core/models/keytreemodel.h"
-#include "core/preferences/preferences.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/printable.h"
-#include "core/edit/keyspace.h"
-#include "core/edit/stage/stage.h"
-#include "core/edit/write.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/edit/writes/stage/stage.h"
+#include "core/edit/writes/write.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/idle.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/keylist/keybrowser.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keytree/keytreedelegate.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/keys/browser/keybrowser.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/widgets/editor/codeeditor.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>

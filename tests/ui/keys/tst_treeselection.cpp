@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/bulk/bulkrunner.h"
-#include "core/edit/keyspace.h"
-#include "core/edit/openkey.h"
-#include "core/edit/write.h"
+#include "core/edit/writes/bulk/bulkrunner.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/edit/writes/openkey.h"
+#include "core/edit/writes/write.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "tests/ui/keys/paintedrows.h"
-#include "ui/keylist/keybrowser.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/browser/keybrowser.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/page/parts/keynavigator.h"
 
 #include <QApplication>
 #include <QClipboard>

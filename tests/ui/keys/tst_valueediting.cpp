@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/changedlines.h"
+#include "core/values/content/compare/changedlines.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
-#include "ui/values/valueeditor.h"
-#include "ui/values/valueproblems.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/edit/values/valueeditor.h"
+#include "ui/edit/values/valueproblems.h"
+#include "ui/widgets/editor/codeeditor.h"
 #include "ui/workspace/problemlist.h"
 
 #include <QApplication>

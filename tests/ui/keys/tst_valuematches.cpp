@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/keyspace.h"
+#include "core/edit/writes/keyspace.h"
 #include "core/models/searchresults.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/memorykeystore.h"
-#include "ui/keylist/results/conditionmodel.h"
-#include "ui/keylist/results/matchmodel.h"
-#include "ui/keylist/search/conditionsearch.h"
+#include "ui/keys/browser/results/conditionmodel.h"
+#include "ui/keys/browser/results/matchmodel.h"
+#include "ui/keys/browser/search/conditionsearch.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>

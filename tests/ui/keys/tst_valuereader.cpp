@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/values/valuenote.h"
-#include "ui/values/valuereader.h"
-#include "ui/values/valueviewer.h"
+#include "ui/edit/values/valuenote.h"
+#include "ui/edit/values/valuereader.h"
+#include "ui/edit/values/viewers/valueviewer.h"
 #include "ui/widgets/messagebar.h"
 
 #include <QApplication>

@@ -3,17 +3,19 @@ etcdscope_tests(
   SOURCES
   fakelocks.h
   USES
-  base
-  net
-  store
-  keys
-  edit
-  coordination
-  session
-  widgets
-  ui_workspace
-  ui_keys
-  ui_locks
+  core/base
+  core/client/net
+  core/store
+  core/keys/feed
+  core/keys/index
+  core/keys/search
+  core/edit/writes
+  core/coordination
+  core/connections/session
+  ui/widgets
+  ui/workspace
+  ui/keys/page
+  ui/coordination/locks
   testdoubles
   LIBRARIES
   Qt6::Network

@@ -2,9 +2,9 @@
 #include "core/commands/writecommand.h"
 #include "core/models/operationlogmodel.h"
 #include "tests/support/testclass.h"
-#include "ui/log/logfiltermodel.h"
-#include "ui/log/logpanel.h"
-#include "ui/log/operationtext.h"
+#include "ui/window/requests/logfiltermodel.h"
+#include "ui/window/requests/logpanel.h"
+#include "ui/window/requests/operationtext.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAbstractItemModelTester>

@@ -1,41 +1,43 @@
 etcdscope_tests(
   ui_objects
   USES
-  base
-  net
-  kubernetes
-  values
-  store
-  keys
-  edit
-  objects
-  profiles
-  session
-  playground
-  widgets
-  ui_workspace
-  ui_values
-  ui_keys
-  ui_watch
-  snapshot
-  datadir
-  query
-  watch
-  ui_changes
-  ui_query
-  models
-  ui_connections
-  ui_leases
-  ui_transfer
-  ui_window
+  core/base
+  core/client/net
+  core/values/kubernetes
+  core/values/content
+  core/store
+  core/keys/feed
+  core/keys/index
+  core/keys/search
+  core/edit/writes
+  core/kubernetes
+  core/connections/profiles
+  core/connections/session
+  core/playground
+  ui/widgets
+  ui/workspace
+  ui/edit/values
+  ui/keys/page
+  ui/watch
+  core/client/snapshot
+  core/analysis/datadir
+  core/keys/query
+  core/history/watch
+  ui/edit/changes
+  ui/keys/query
+  core/models
+  ui/connections
+  ui/coordination/leases
+  ui/transfer
+  ui/window/frame
   app
   keysaccess
-  preferences
-  ui_objects
-  ui_cluster
+  core/values/preferences
+  ui/kubernetes
+  ui/cluster/page
   testdoubles
   testsupport
-  timeline
+  core/analysis/timeline
   LIBRARIES
   etcdscope_proto
   Qt6::Network

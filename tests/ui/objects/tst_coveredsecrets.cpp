@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/models/keytreemodel.h"
-#include "core/preferences/preferences.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keytree/keytreedelegate.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/leases/leasesworkspace.h"
+#include "ui/coordination/leases/leasesworkspace.h"
+#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/keys/tree/keytreeview.h"
 #include "ui/transfer/transferworkspace.h"
 #include "ui/watch/watchworkspace.h"
 

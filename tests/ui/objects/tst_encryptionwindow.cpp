@@ -2,14 +2,14 @@
 #include "app/common/filekind.h"
 #include "app/storage/workshelf.h"
 #include "core/models/operationlogmodel.h"
-#include "core/values/encryption.h"
+#include "core/values/content/encryption/encryption.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/objects/objectpagefixture.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/values/encryptionchooser.h"
+#include "ui/edit/values/encryptionchooser.h"
+#include "ui/keys/tree/keytreeview.h"
 
 #include <QApplication>
 #include <QByteArray>

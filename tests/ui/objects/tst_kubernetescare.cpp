@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/workshelf.h"
-#include "core/objects/apiserverprefixes.h"
-#include "core/profiles/profilejson.h"
-#include "core/session/profilesettings.h"
-#include "core/timeline/sessionobservers.h"
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/connections/profiles/profilejson.h"
+#include "core/connections/session/profilesettings.h"
+#include "core/kubernetes/apiserverprefixes.h"
 #include "tests/support/kubernetesobjects.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/connections/generalgroup.h"
+#include "ui/connections/form/generalgroup.h"
 
 #include <QAbstractButton>
 #include <QApplication>

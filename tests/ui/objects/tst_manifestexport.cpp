@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/objects/namespaceplan.h"
-#include "core/preferences/preferences.h"
+#include "core/kubernetes/namespaceplan.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/kubernetesobjects.h"
 #include "tests/support/kubernetessecrets.h"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/tables/rowstager.h"
+#include "core/apps/tables/rowstager.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/objects/objectpagefixture.h"
-#include "ui/values/valuefiles.h"
-#include "ui/widgets/hexview.h"
+#include "ui/edit/values/valuefiles.h"
+#include "ui/widgets/hex/hexview.h"
 
 #include <QApplication>
 #include <QTemporaryFile>

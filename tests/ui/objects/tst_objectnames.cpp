@@ -5,8 +5,8 @@
 #include "tests/support/kubernetesobjects.h"
 #include "tests/support/otherclient.h"
 #include "tests/ui/objects/objectpagefixture.h"
-#include "ui/keytree/keytreedelegate.h"
-#include "ui/keytree/keytreeview.h"
+#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/keys/tree/keytreeview.h"
 #include "ui/watch/watchworkspace.h"
 
 #include <QAbstractItemView>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/kubernetesobject.h"
+#include "core/values/content/kubernetesobject.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/kubernetesobjects.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/objects/objectpagefixture.h"
-#include "ui/keys/clipboard/copiedmanifests.h"
+#include "ui/keys/page/clipboard/copiedmanifests.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tour/samplecluster.h"
-#include "core/kubernetes/objectkey.h"
-#include "core/values/encryption.h"
-#include "core/values/kubernetesobject.h"
+#include "core/values/content/encryption/encryption.h"
+#include "core/values/content/kubernetesobject.h"
+#include "core/values/kubernetes/objectkey.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"
 

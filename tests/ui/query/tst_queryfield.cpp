@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/preferences/preferences.h"
-#include "core/query/query.h"
-#include "core/query/querymatcher.h"
-#include "core/query/querytally.h"
-#include "core/query/querytext.h"
+#include "core/keys/query/language/querytext.h"
+#include "core/keys/query/query.h"
+#include "core/keys/query/querymatcher.h"
+#include "core/keys/query/querytally.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/testclass.h"
-#include "ui/query/queryfield.h"
-#include "ui/query/queryline.h"
+#include "ui/keys/query/queryfield.h"
+#include "ui/keys/query/queryline.h"
 #include "ui/text/query/keptqueries.h"
 #include "ui/text/query/querysentences.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QAbstractButton>
 #include <QAction>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/preferences/preferences.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/putonstage.h"
 #include "tests/ui/window/changesfixture.h"
 #include "tests/ui/window/viewaudit.h"
-#include "ui/keybulk/replace/replacelist.h"
-#include "ui/keylist/keybrowser.h"
-#include "ui/keylist/results/resultbar.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/patternfield.h"
+#include "ui/keys/browser/keybrowser.h"
+#include "ui/keys/browser/results/resultbar.h"
+#include "ui/keys/bulk/replace/replacelist.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/fields/patternfield.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>

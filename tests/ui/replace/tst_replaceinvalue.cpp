@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/values/valueeditor.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/patternfield.h"
+#include "ui/edit/values/valueeditor.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/fields/patternfield.h"
 
 #include <QApplication>
 #include <QLabel>

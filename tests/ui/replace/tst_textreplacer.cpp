@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/threadclock.h"
-#include "core/query/textreplacer.h"
-#include "core/values/valuetext.h"
+#include "core/keys/query/textreplacer.h"
+#include "core/values/content/valuetext.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/widgets/editor/codeeditor.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

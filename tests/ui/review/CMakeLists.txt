@@ -1,22 +1,22 @@
 etcdscope_tests(
   ui_review
   USES
-  values
-  validation
-  preferences
-  ui_workspace
-  edit
-  apps
-  session
-  playground
-  widgets
-  ui_values
-  ui_review
-  ui_keys
-  ui_leases
-  ui_changes
-  ui_transfer
-  ui_window
+  core/values/content
+  core/values/validation
+  core/values/preferences
+  ui/workspace
+  core/edit/writes
+  core/apps/definitions
+  core/connections/session
+  core/playground
+  ui/widgets
+  ui/edit/values
+  ui/edit/review
+  ui/keys/page
+  ui/coordination/leases
+  ui/edit/changes
+  ui/transfer
+  ui/window/frame
   app
   keysaccess
   testsupport

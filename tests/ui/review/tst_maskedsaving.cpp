@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/workshelf.h"
-#include "core/edit/workkeeper.h"
+#include "core/edit/writes/storage/workkeeper.h"
 #include "core/models/keytreemodel.h"
-#include "core/values/keptmasks.h"
+#include "core/values/content/secrets/keptmasks.h"
 #include "tests/support/seeds.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/values/valueeditor.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/editormasks.h"
+#include "ui/edit/values/valueeditor.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/editor/editormasks.h"
 
 #include <QAbstractItemView>
 #include <QAccessible>

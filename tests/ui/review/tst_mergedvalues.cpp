@@ -2,7 +2,7 @@
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keyhistory/historylist.h"
+#include "ui/keys/history/historylist.h"
 #include "ui/workspace/problemlist.h"
 
 #include <QApplication>

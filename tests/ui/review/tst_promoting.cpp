@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/preferences/preferences.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/shareddata.h"
 #include "tests/ui/window/transferfixture.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/conflicts.h"
+#include "core/values/content/compare/conflicts.h"
 #include "tests/support/seeds.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/review/resulteditor.h"
+#include "ui/edit/review/resulteditor.h"
 
 #include <QProcess>
 #include <QRandomGenerator>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/keptmasks.h"
-#include "core/values/secretfinder.h"
-#include "core/values/secretrules.h"
+#include "core/values/content/secrets/keptmasks.h"
+#include "core/values/content/secrets/secretfinder.h"
+#include "core/values/content/secrets/secretrules.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/review/reviewpage.h"
-#include "ui/values/diffview.h"
+#include "ui/edit/review/reviewpage.h"
+#include "ui/edit/values/diff/diffview.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/savedwork.h"
-#include "core/edit/stage/staging.h"
-#include "core/preferences/preferences.h"
+#include "core/edit/writes/stage/staging.h"
+#include "core/edit/writes/storage/savedwork.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/shareddata.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keytree/keytreeview.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/tree/keytreeview.h"
 #include "ui/workspace/problemlist.h"
 
 #include <QApplication>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/keyeditor/external/editorcommand.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/editor/external/editorcommand.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/page/parts/keynavigator.h"
 
 #include <QApplication>
 #include <QClipboard>

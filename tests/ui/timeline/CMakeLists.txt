@@ -1,8 +1,6 @@
 etcdscope_tests(
   ui_timeline
-  USES base net history logs values store keys diagnosis maintenance edit apps cluster profiles session usage timeline playground models widgets
-       ui_workspace ui_changes ui_watch ui_transfer ui_usage ui_keys ui_keyhistory ui_text ui_report ui_timeline ui_cluster ui_connections ui_window app keysaccess
-       testdoubles testsupport
+  USES core/base core/client/net core/history/revisions core/analysis/logs core/values/content core/store core/keys/feed core/keys/index core/keys/search core/connections/diagnosis core/cluster/maintenance core/edit/writes core/apps/definitions core/cluster/health core/connections/profiles core/connections/session core/analysis/usage core/analysis/timeline core/playground core/models ui/widgets ui/workspace ui/edit/changes ui/watch ui/transfer ui/analysis/usage ui/keys/page ui/keys/history ui/text ui/analysis/report ui/analysis/timeline ui/cluster/page ui/connections ui/window/frame app keysaccess testdoubles testsupport
   LIBRARIES etcdscope_proto Qt6::Network Qt6::Widgets)
 etcdscope_test_classes(ui_timeline CLASSES checkupboard LABELS ui)
 etcdscope_test_classes(ui_timeline CLASSES clustermap LABELS unit)

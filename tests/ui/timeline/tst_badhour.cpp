@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/logs/logdigest.h"
+#include "core/analysis/logs/logdigest.h"
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/analysis/timeline/timelineexcerpt.h"
+#include "core/analysis/timeline/timelinerecorder.h"
 #include "core/store/leases.h"
-#include "core/timeline/sessionobservers.h"
-#include "core/timeline/timelineexcerpt.h"
-#include "core/timeline/timelinerecorder.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/timeline/outsideworld.h"
 #include "tests/ui/window/clusterfixture.h"

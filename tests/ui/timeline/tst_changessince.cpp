@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // ETCDSCOPE_SEEDS=100 tries more random histories.
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/analysis/timeline/visitlog.h"
 #include "core/models/keytreemodel.h"
-#include "core/timeline/sessionobservers.h"
-#include "core/timeline/visitlog.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keyhistory/restoremodel.h"
-#include "ui/widgets/emptyview.h"
+#include "ui/keys/history/restoremodel.h"
+#include "ui/widgets/lists/emptyview.h"
 
 #include <QApplication>
 #include <QCheckBox>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/findings.h"
-#include "core/cluster/releases.h"
-#include "core/net/tlschain.h"
+#include "core/client/net/tls/tlschain.h"
+#include "core/cluster/health/findings.h"
+#include "core/cluster/health/releases.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"

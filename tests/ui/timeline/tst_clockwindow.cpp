@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tour/samplecluster.h"
-#include "core/keys/revisionclock.h"
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
+#include "core/keys/feed/revisionclock.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/cluster/clusterworkspace.h"
+#include "ui/analysis/usage/usageworkspace.h"
+#include "ui/cluster/page/clusterworkspace.h"
 #include "ui/text/timetext.h"
 #include "ui/transfer/transferworkspace.h"
-#include "ui/usage/usageworkspace.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/workspace/clocktext.h"
 

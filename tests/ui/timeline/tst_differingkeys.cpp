@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/heartbeat.h"
+#include "core/base/async/heartbeat.h"
 #include "core/base/threadclock.h"
-#include "core/cluster/memberdiff.h"
+#include "core/cluster/health/divergence/memberdiff.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"
-#include "ui/widgets/rowtextview.h"
+#include "ui/widgets/editor/rowtextview.h"
 
 #include <QApplication>
 #include <QClipboard>

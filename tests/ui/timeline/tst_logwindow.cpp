@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/files/logtab.h"
-#include "core/session/session.h"
-#include "core/timeline/logset.h"
-#include "core/timeline/sessionobservers.h"
-#include "core/timeline/timelinerecorder.h"
+#include "core/analysis/timeline/logset.h"
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/analysis/timeline/timelinerecorder.h"
+#include "core/connections/session/session.h"
 #include "tests/support/dragposition.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/timeline/logbar.h"
-#include "ui/timeline/slowrequestview.h"
-#include "ui/widgets/groupedlist.h"
-#include "ui/window/sessionview.h"
+#include "ui/analysis/timeline/logbar.h"
+#include "ui/analysis/timeline/slowrequestview.h"
+#include "ui/widgets/lists/groupedlist.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QAbstractButton>
 #include <QClipboard>

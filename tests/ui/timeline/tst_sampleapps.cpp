@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tour/tourstop.h"
-#include "core/apps/appanalysis.h"
-#include "core/apps/apprecognition.h"
-#include "core/apps/appvalues.h"
-#include "core/apps/definitionfiles.h"
+#include "core/apps/definitions/appanalysis.h"
+#include "core/apps/definitions/apprecognition.h"
+#include "core/apps/definitions/appvalues.h"
+#include "core/apps/definitions/definitionfiles.h"
 #include "core/store/lockrecipe.h"
 #include "tests/support/testclass.h"
 

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/clustermonitor.h"
-#include "core/maintenance/maintenancerun.h"
-#include "core/session/session.h"
-#include "core/timeline/savedtimeline.h"
-#include "core/timeline/sessionobservers.h"
-#include "core/timeline/timelinerecorder.h"
-#include "core/timeline/timelinestore.h"
+#include "core/analysis/timeline/savedtimeline.h"
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/analysis/timeline/timelinerecorder.h"
+#include "core/analysis/timeline/timelinestore.h"
+#include "core/cluster/health/polling/clustermonitor.h"
+#include "core/cluster/maintenance/maintenancerun.h"
+#include "core/connections/session/session.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/eventlines.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/revisionclock.h"
+#include "core/keys/feed/revisionclock.h"
 #include "core/store/keystore.h"
 #include "tests/support/testclass.h"
 #include "ui/workspace/clocktext.h"
-#include "ui/workspace/typedrevision.h"
-#include "ui/workspace/typedtext.h"
+#include "ui/workspace/fields/typedrevision.h"
+#include "ui/workspace/fields/typedtext.h"
 
 #include <QRandomGenerator>
 #include <QTest>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/storedfile.h"
-#include "core/profiles/profilestore.h"
-#include "core/session/session.h"
-#include "core/timeline/sessionobservers.h"
-#include "core/timeline/visitlog.h"
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/analysis/timeline/visitlog.h"
+#include "core/base/files/storedfile.h"
+#include "core/connections/profiles/profilestore.h"
+#include "core/connections/session/session.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/keyhistory/revisionslider.h"
-#include "ui/window/sessionview.h"
+#include "ui/keys/history/revisionslider.h"
+#include "ui/window/frame/sessionview.h"
 #include "ui/workspace/clocktext.h"
 
 #include <QDir>

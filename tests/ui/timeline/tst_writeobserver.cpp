@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/foreachcall.h"
-#include "core/edit/stage/changeset.h"
-#include "core/maintenance/snapshotsave.h"
-#include "core/timeline/sessionobservers.h"
-#include "core/timeline/timeline.h"
-#include "core/timeline/writeobserver.h"
-#include "core/usage/sessionusage.h"
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/analysis/timeline/timeline.h"
+#include "core/analysis/timeline/writeobserver.h"
+#include "core/analysis/usage/sessionusage.h"
+#include "core/base/async/foreachcall.h"
+#include "core/cluster/maintenance/snapshotsave.h"
+#include "core/edit/writes/stage/changeset.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/otherclient.h"
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/analysis/usage/sessionusage.h"
 #include "core/base/steadytime.h"
-#include "core/cluster/clustermonitor.h"
-#include "core/timeline/sessionobservers.h"
-#include "core/usage/sessionusage.h"
+#include "core/cluster/health/polling/clustermonitor.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/cluster/clusterworkspace.h"
+#include "ui/cluster/page/clusterworkspace.h"
 #include "ui/watch/watchworkspace.h"
 
 #include <QAbstractItemView>

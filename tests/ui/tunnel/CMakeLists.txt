@@ -6,21 +6,23 @@ etcdscope_tests(
   loginfixture.h
   tunnelfixture.h
   USES
-  base
-  net
-  store
-  keys
-  tunnel
-  profiles
-  session
-  commands
-  diagnosis
-  playground
-  ui_workspace
-  ui_keys
-  ui_cluster
-  ui_connections
-  ui_window
+  core/base
+  core/client/net
+  core/store
+  core/keys/feed
+  core/keys/index
+  core/keys/search
+  core/client/tunnel
+  core/connections/profiles
+  core/connections/session
+  core/commands
+  core/connections/diagnosis
+  core/playground
+  ui/workspace
+  ui/keys/page
+  ui/cluster/page
+  ui/connections
+  ui/window/frame
   app
   testsupport
   LIBRARIES

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/profiles/memorysecretstore.h"
+#include "core/connections/profiles/memorysecretstore.h"
 #include "ui/connections/connections.h"
 
 #include <QDialog>

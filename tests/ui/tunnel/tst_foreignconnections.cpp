@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/tlsidentity.h"
+#include "core/client/net/tls/tlsidentity.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/connections/connectionsfixture.h"
 #include "ui/connections/importdialog.h"

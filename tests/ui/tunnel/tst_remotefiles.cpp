@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/client/tunnel/remotefilereader.h"
 #include "core/commands/shellcommand.h"
-#include "core/tunnel/remotefilereader.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/tunnel/tunnelfixture.h"
 #include "tests/ui/window/programrun.h"
 #include "ui/text/connections/tunneltext.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QAbstractButton>
 #include <QDirIterator>

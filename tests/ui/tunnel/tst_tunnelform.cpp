@@ -2,11 +2,11 @@
 #include "app/connections/profileservices.h"
 #include "app/tabs/rememberedtabs.h"
 #include "core/commands/shellcommand.h"
-#include "core/profiles/knowncertificates.h"
-#include "core/profiles/profilejson.h"
-#include "core/session/profilesettings.h"
+#include "core/connections/profiles/knowncertificates.h"
+#include "core/connections/profiles/profilejson.h"
+#include "core/connections/session/profilesettings.h"
 #include "tests/ui/tunnel/tunnelfixture.h"
-#include "ui/connections/profileform.h"
+#include "ui/connections/form/profileform.h"
 
 #include <QApplication>
 #include <QCheckBox>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/base/childprocess.h"
+#include "core/client/tunnel/tunnel.h"
 #include "core/playground/loopbackports.h"
-#include "core/tunnel/tunnel.h"
 #include "tests/integration/sessionfixture.h"
 
 #include <QDir>

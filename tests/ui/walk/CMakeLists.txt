@@ -1,20 +1,20 @@
 etcdscope_tests(
   ui_walk
   USES
-  values
-  validation
-  preferences
-  ui_workspace
-  edit
-  apps
-  session
-  playground
-  widgets
-  ui_keys
-  ui_leases
-  ui_changes
-  ui_transfer
-  ui_window
+  core/values/content
+  core/values/validation
+  core/values/preferences
+  ui/workspace
+  core/edit/writes
+  core/apps/definitions
+  core/connections/session
+  core/playground
+  ui/widgets
+  ui/keys/page
+  ui/coordination/leases
+  ui/edit/changes
+  ui/transfer
+  ui/window/frame
   app
   keysaccess
   testsupport

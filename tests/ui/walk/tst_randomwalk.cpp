@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/seeds.h"
 #include "tests/ui/walk/walklocations.h"
-#include "ui/keyeditor/keypage.h"
-#include "ui/keylist/keybrowser.h"
-#include "ui/keys/commands/keycommand.h"
-#include "ui/keys/parts/keynavigator.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/values/valueproblems.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/editormasks.h"
+#include "ui/edit/values/valueproblems.h"
+#include "ui/keys/browser/keybrowser.h"
+#include "ui/keys/editor/keypage.h"
+#include "ui/keys/page/commands/keycommand.h"
+#include "ui/keys/page/parts/keynavigator.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/editor/editormasks.h"
 
 #include <QTableView>
 

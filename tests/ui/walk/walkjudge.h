@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/keyspace.h"
+#include "core/edit/writes/keyspace.h"
 #include "tests/support/otherclient.h"
 
 #include <QJsonArray>

@@ -3,13 +3,13 @@
 
 #include "core/models/keytreemodel.h"
 #include "tests/ui/walk/walkselection.h"
-#include "ui/keylist/keybrowser.h"
-#include "ui/keylist/search/searchbar.h"
-#include "ui/keys/parts/commandtarget.h"
-#include "ui/keys/parts/keynavigator.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/widgets/groupedlist.h"
+#include "ui/keys/browser/keybrowser.h"
+#include "ui/keys/browser/search/searchbar.h"
+#include "ui/keys/page/parts/commandtarget.h"
+#include "ui/keys/page/parts/keynavigator.h"
+#include "ui/keys/tree/keytreeview.h"
 #include "ui/widgets/keylabel.h"
+#include "ui/widgets/lists/groupedlist.h"
 #include "ui/workspace/tablocation.h"
 
 #include <QHeaderView>

@@ -4,12 +4,12 @@
 #include "app/storage/workshelf.h"
 #include "tests/ui/walk/walkjudge.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/keyeditor/external/editorcommand.h"
-#include "ui/keyeditor/external/externaledit.h"
-#include "ui/keyeditor/keytabbar.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keys/parts/keypanel.h"
-#include "ui/review/reviewpage.h"
+#include "ui/edit/review/reviewpage.h"
+#include "ui/keys/editor/external/editorcommand.h"
+#include "ui/keys/editor/external/externaledit.h"
+#include "ui/keys/editor/keytabbar.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/page/parts/keypanel.h"
 
 #include <QAccessible>
 #include <QClipboard>

@@ -1,4 +1,4 @@
-etcdscope_tests(widgets USES base values widgets LIBRARIES Qt6::Widgets)
+etcdscope_tests(widgets USES core/base core/values/content ui/widgets LIBRARIES Qt6::Widgets)
 etcdscope_test_classes(
   widgets
   CLASSES

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/widgets/codeeditor.h"
+#include "ui/widgets/editor/codeeditor.h"
 
-#include "core/base/heartbeat.h"
+#include "core/base/async/heartbeat.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"
-#include "ui/widgets/softbreaks.h"
+#include "ui/widgets/editor/softbreaks.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -2,12 +2,12 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/window/viewaudit.h"
 #include "ui/text/keytext.h"
-#include "ui/widgets/columnpolicy.h"
-#include "ui/widgets/groupedlist.h"
-#include "ui/widgets/listhabits.h"
-#include "ui/widgets/namefit.h"
-#include "ui/widgets/palette.h"
-#include "ui/widgets/rowtable.h"
+#include "ui/widgets/lists/columnpolicy.h"
+#include "ui/widgets/lists/groupedlist.h"
+#include "ui/widgets/lists/listhabits.h"
+#include "ui/widgets/lists/namefit.h"
+#include "ui/widgets/lists/rowtable.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QAbstractTableModel>
 #include <QApplication>

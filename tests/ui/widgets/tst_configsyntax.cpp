@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/configline.h"
-#include "core/values/syntaxdetection.h"
+#include "core/values/content/configline.h"
+#include "core/values/content/syntaxdetection.h"
 #include "tests/support/testclass.h"
-#include "ui/widgets/folding.h"
+#include "ui/widgets/editor/folding.h"
 
 #include <QApplication>
 #include <QRandomGenerator>

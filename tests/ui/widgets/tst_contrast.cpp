@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/keyhint.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/palette.h"
 #include "ui/widgets/statusdot.h"
+#include "ui/widgets/style/flatstyle.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QApplication>
 #include <QHash>

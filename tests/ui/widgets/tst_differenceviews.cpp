@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/widgets/diffrows.h"
-#include "ui/widgets/linerow.h"
-#include "ui/widgets/rowtextview.h"
+#include "ui/widgets/editor/diffrows.h"
+#include "ui/widgets/editor/linerow.h"
+#include "ui/widgets/editor/rowtextview.h"
 
 #include <QApplication>
 #include <QClipboard>

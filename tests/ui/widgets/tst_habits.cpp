@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/widgets/accessibility.h"
-#include "ui/widgets/card.h"
-#include "ui/widgets/flatstyle.h"
-#include "ui/widgets/formlayout.h"
-#include "ui/widgets/framerow.h"
-#include "ui/widgets/listhabits.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/accessibility/accessibility.h"
+#include "ui/widgets/layout/card.h"
+#include "ui/widgets/layout/formlayout.h"
+#include "ui/widgets/layout/framerow.h"
+#include "ui/widgets/lists/listhabits.h"
+#include "ui/widgets/lists/rowtable.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/rowtable.h"
+#include "ui/widgets/style/flatstyle.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QApplication>
 #include <QBoxLayout>

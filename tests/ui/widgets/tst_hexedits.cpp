@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/widgets/hexedits.h"
+#include "ui/widgets/hex/hexedits.h"
 
 #include <QRandomGenerator>
 #include <QTest>

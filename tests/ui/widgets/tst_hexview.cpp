@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"
-#include "ui/widgets/hexview.h"
+#include "ui/widgets/hex/hexview.h"
 
 #include <QAccessible>
 #include <QApplication>

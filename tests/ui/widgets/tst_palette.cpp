@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QApplication>
 #include <QTest>

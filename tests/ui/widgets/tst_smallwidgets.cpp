@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/emptyview.h"
-#include "ui/widgets/filterfield.h"
+#include "ui/widgets/fields/filterfield.h"
+#include "ui/widgets/fields/passwordfield.h"
 #include "ui/widgets/keylabel.h"
-#include "ui/widgets/listandpage.h"
-#include "ui/widgets/passwordfield.h"
+#include "ui/widgets/lists/emptyview.h"
+#include "ui/widgets/lists/listandpage.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/statusdot.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/widgets/columnpolicy.h"
-#include "ui/widgets/groupedlist.h"
+#include "ui/widgets/lists/columnpolicy.h"
+#include "ui/widgets/lists/groupedlist.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/rowtextview.h"
-#include "ui/widgets/spacedtextedit.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/editor/rowtextview.h"
+#include "ui/widgets/editor/spacedtextedit.h"
 
 #include <QApplication>
 #include <QByteArray>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/widgets/tabcapture.h"
+#include "ui/widgets/editor/tabcapture.h"
 
 #include "tests/support/testclass.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/hexview.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/hex/hexview.h"
 
 #include <QDialog>
 #include <QPushButton>

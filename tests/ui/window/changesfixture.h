@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/edit/openkey.h"
-#include "core/edit/stage/stageapply.h"
+#include "core/edit/writes/openkey.h"
+#include "core/edit/writes/stage/stageapply.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/tcprelay.h"
 #include "tests/ui/window/drivenwindow.h"
-#include "ui/changes/changesworkspace.h"
-#include "ui/keys/keysworkspace.h"
+#include "ui/edit/changes/changesworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
 
 #include <QStringList>
 #include <QTest>

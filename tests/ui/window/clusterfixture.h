@@ -4,8 +4,8 @@
 #include "tests/support/etcdcluster.h"
 #include "tests/support/otherclient.h"
 #include "tests/ui/window/drivenwindow.h"
-#include "ui/cluster/clusterworkspace.h"
-#include "ui/keys/keysworkspace.h"
+#include "ui/cluster/page/clusterworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
 
 #include <memory>
 

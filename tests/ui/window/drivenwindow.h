@@ -3,9 +3,9 @@
 
 #include "tests/support/claim.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/widgets/groupedlist.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
+#include "ui/widgets/lists/groupedlist.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
 #include "ui/workspace/workspacespec.h"
 
 #include <QAbstractButton>

@@ -4,7 +4,7 @@
 #include "app/common/commandline.h"
 #include "app/window/application.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/window/mainwindow.h"
+#include "ui/window/frame/mainwindow.h"
 
 #include <QApplication>
 #include <QSettings>

@@ -2,20 +2,20 @@
 #pragma once
 
 #include "app/tour/samplecluster.h"
-#include "core/edit/openkey.h"
-#include "core/profiles/profilestore.h"
+#include "core/connections/profiles/profilestore.h"
+#include "core/edit/writes/openkey.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/idle.h"
 #include "tests/support/plantedobjects.h"
 #include "tests/support/waiting.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/keyeditor/external/editorcommand.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/values/valueeditor.h"
-#include "ui/widgets/charsetbox.h"
-#include "ui/window/sessionview.h"
-#include "ui/workspace/sheet.h"
+#include "ui/edit/values/valueeditor.h"
+#include "ui/keys/editor/external/editorcommand.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/widgets/fields/charsetbox.h"
+#include "ui/window/frame/sessionview.h"
+#include "ui/workspace/sheets/sheet.h"
 
 #include <QAbstractItemView>
 #include <QAction>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/chained.h"
-#include "core/base/foreachcall.h"
+#include "core/base/async/chained.h"
+#include "core/base/async/foreachcall.h"
 #include "core/playground/oddkeys.h"
 #include "core/playground/samplefiles.h"
 #include "tests/support/kubernetesobjects.h"

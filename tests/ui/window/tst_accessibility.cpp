@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/ui/window/programtour.h"
 #include "tests/ui/window/viewaudit.h"
-#include "ui/widgets/announce.h"
+#include "ui/widgets/accessibility/announce.h"
 
 using namespace etcdscope;
 

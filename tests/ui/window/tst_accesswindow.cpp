@@ -4,10 +4,10 @@
 #include "tests/support/tcprelay.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/drivenwindow.h"
-#include "ui/access/accessworkspace.h"
-#include "ui/access/permissionmatrix.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/window/closing.h"
+#include "ui/cluster/access/accessworkspace.h"
+#include "ui/cluster/access/permissionmatrix.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/window/frame/closing.h"
 
 #include <QAbstractItemModelTester>
 #include <QAction>

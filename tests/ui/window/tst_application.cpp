@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/common/language.h"
 #include "app/tabs/rememberedtabs.h"
-#include "core/keys/indexcache.h"
+#include "core/keys/feed/indexcache.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/idle.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/window/sessionview.h"
-#include "ui/window/startpage.h"
+#include "ui/window/frame/sessionview.h"
+#include "ui/window/frame/startpage.h"
 
 #include <QAction>
 #include <QApplication>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/common/language.h"
-#include "core/apps/apprules.h"
-#include "core/apps/definitionfiles.h"
-#include "core/preferences/preferences.h"
+#include "core/apps/definitions/apprules.h"
+#include "core/apps/definitions/definitionfiles.h"
 #include "core/transfer/keysource.h"
-#include "core/values/secret.h"
-#include "core/values/valueline.h"
+#include "core/values/content/secrets/secret.h"
+#include "core/values/content/valueline.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/keylist/search/conditionsearch.h"
+#include "ui/keys/browser/search/conditionsearch.h"
 #include "ui/text/problemtext.h"
 
 #include <QDir>

@@ -3,11 +3,11 @@
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keyhistory/pasttree.h"
-#include "ui/keylist/keybrowser.h"
-#include "ui/keytree/keytreedelegate.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/tables/rowmodel.h"
+#include "ui/keys/browser/keybrowser.h"
+#include "ui/keys/history/pasttree.h"
+#include "ui/keys/tables/rowmodel.h"
+#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/keys/tree/keytreeview.h"
 
 #include <QApplication>
 #include <QClipboard>

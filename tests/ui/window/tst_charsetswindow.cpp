@@ -3,10 +3,10 @@
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keytree/keytreedelegate.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/widgets/charsetbox.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/keys/tree/keytreedelegate.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/fields/charsetbox.h"
 
 #include <QApplication>
 #include <QByteArray>

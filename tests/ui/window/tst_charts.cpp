@@ -5,10 +5,10 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"
 #include "tests/ui/window/drivenwindow.h"
-#include "ui/cluster/chartgrid.h"
-#include "ui/leases/leasechart.h"
+#include "ui/cluster/page/charts/chartgrid.h"
+#include "ui/coordination/leases/leasechart.h"
 #include "ui/text/cluster/chartscale.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QApplication>
 #include <QColor>

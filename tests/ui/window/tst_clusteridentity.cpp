@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/health.h"
-#include "core/net/clusteridentity.h"
+#include "core/client/net/clusteridentity.h"
+#include "core/cluster/health/health.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/requestbalancer.h"
 #include "tests/support/tcprelay.h"

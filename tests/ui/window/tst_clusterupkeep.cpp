@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/snapshotopening.h"
+#include "core/analysis/datadir/snapshotopening.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"

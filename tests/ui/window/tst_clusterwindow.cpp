@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/openkey.h"
+#include "core/client/rpc/methods.h"
+#include "core/edit/writes/openkey.h"
 #include "core/playground/loopbackports.h"
-#include "core/rpc/methods.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/otherclient.h"
@@ -9,9 +9,9 @@
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/drivenwindow.h"
-#include "ui/cluster/clusterworkspace.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/keytree/keytreeview.h"
+#include "ui/cluster/page/clusterworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/keys/tree/keytreeview.h"
 
 #include <QAbstractButton>
 #include <QApplication>

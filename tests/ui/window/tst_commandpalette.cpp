@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/window/commandpalette.h"
+#include "ui/window/frame/commandpalette.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAbstractItemModelTester>

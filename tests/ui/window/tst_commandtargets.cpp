@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/leaseboard.h"
 #include "tests/ui/window/targetfixture.h"
-#include "ui/keylist/keybrowser.h"
-#include "ui/keylist/search/searchbar.h"
-#include "ui/keys/parts/keynavigator.h"
-#include "ui/widgets/groupedlist.h"
+#include "ui/keys/browser/keybrowser.h"
+#include "ui/keys/browser/search/searchbar.h"
+#include "ui/keys/page/parts/keynavigator.h"
+#include "ui/widgets/lists/groupedlist.h"
 
 #include <QHeaderView>
 

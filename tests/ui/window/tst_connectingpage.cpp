@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/systemproxies.h"
-#include "core/profiles/profilestore.h"
+#include "core/client/net/endpoints/systemproxies.h"
+#include "core/connections/profiles/profilestore.h"
 #include "tests/support/dragposition.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/hostname.h"
@@ -12,8 +12,8 @@
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/connections/connectattempt.h"
-#include "ui/window/connectingpage.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/connectingpage.h"
+#include "ui/window/frame/sessionview.h"
 #include "ui/workspace/workspace.h"
 
 #include <QCheckBox>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/clusterstate.h"
+#include "core/cluster/health/clusterstate.h"
+#include "core/cluster/maintenance/maintenanceplan.h"
 #include "core/commands/quoting.h"
 #include "core/commands/shellcommand.h"
-#include "core/edit/stage/changeset.h"
-#include "core/maintenance/maintenanceplan.h"
+#include "core/edit/writes/stage/changeset.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/cluster/maintenance/plantext.h"
-#include "ui/log/operationtext.h"
+#include "ui/cluster/page/maintenance/plantext.h"
+#include "ui/window/requests/operationtext.h"
 
 #include <QApplication>
 #include <QClipboard>

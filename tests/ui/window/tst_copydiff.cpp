@@ -3,8 +3,8 @@
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
+#include "ui/edit/values/diff/diffcopier.h"
 #include "ui/transfer/transferworkspace.h"
-#include "ui/values/diffcopier.h"
 #include "ui/watch/watchworkspace.h"
 
 #include <QApplication>

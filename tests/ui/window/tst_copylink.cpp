@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/profiles/profilestore.h"
-#include "core/session/clusterlink.h"
+#include "core/connections/profiles/profilestore.h"
+#include "core/connections/session/clusterlink.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/window/sessionview.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QClipboard>
 #include <QFileOpenEvent>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/snapshotopening.h"
-#include "core/edit/workkeeper.h"
+#include "core/analysis/datadir/snapshotopening.h"
+#include "core/edit/writes/storage/workkeeper.h"
 #include "core/transfer/copyjob.h"
 #include "tests/ui/window/transferfixture.h"
 

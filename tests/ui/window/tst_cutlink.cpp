@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/cluster/clustermapview.h"
-#include "ui/cluster/clusterworkspace.h"
+#include "ui/cluster/page/clusterworkspace.h"
+#include "ui/cluster/page/members/clustermapview.h"
 #include "ui/text/cluster/membertext.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

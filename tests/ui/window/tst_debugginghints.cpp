@@ -2,12 +2,12 @@
 #include "core/base/steadytime.h"
 #include "core/coordination/lockobserver.h"
 #include "core/models/keytreemodel.h"
-#include "core/values/valueline.h"
+#include "core/values/content/valueline.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keytree/keytreeview.h"
+#include "ui/keys/tree/keytreeview.h"
 #include "ui/text/format.h"
 #include "ui/text/timetext.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/widgets/editor/codeeditor.h"
 
 #include <QHelpEvent>
 #include <QToolTip>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/health.h"
+#include "core/cluster/health/health.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/testclass.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/divergence.h"
+#include "core/cluster/health/divergence/divergence.h"
 #include "tests/support/seeds.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"

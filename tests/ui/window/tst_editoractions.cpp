@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/window/editoractions.h"
+#include "ui/window/frame/editoractions.h"
 
 #include "tests/support/shortcutconflicts.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/widgets/codeeditor.h"
-#include "ui/widgets/editoroptions.h"
+#include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/editor/editoroptions.h"
 
 #include <QSettings>
 #include <QTemporaryDir>

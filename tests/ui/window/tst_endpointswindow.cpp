@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/openkey.h"
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
+#include "core/edit/writes/openkey.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/nginxfront.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/keys/keysworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QApplication>
 #include <QFile>

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/preferences/preferences.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/seeds.h"
 #include "tests/ui/window/targetfixture.h"
-#include "ui/keyeditor/external/editorcommand.h"
-#include "ui/keylist/keybrowser.h"
-#include "ui/keylist/search/searchbar.h"
-#include "ui/keys/commands/keycommandactions.h"
-#include "ui/keys/parts/keynavigator.h"
-#include "ui/keys/parts/keypanel.h"
-#include "ui/widgets/groupedlist.h"
+#include "ui/keys/browser/keybrowser.h"
+#include "ui/keys/browser/search/searchbar.h"
+#include "ui/keys/editor/external/editorcommand.h"
+#include "ui/keys/page/commands/keycommandactions.h"
+#include "ui/keys/page/parts/keynavigator.h"
+#include "ui/keys/page/parts/keypanel.h"
 #include "ui/widgets/keylabel.h"
-#include "ui/workspace/sheet.h"
+#include "ui/widgets/lists/groupedlist.h"
+#include "ui/workspace/sheets/sheet.h"
 
 #include <QJsonArray>
 #include <QRegularExpression>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/cli/sourceoptions.h"
 #include "app/common/connectionnames.h"
 #include "app/storage/workshelf.h"
-#include "app/verbs/sourceoptions.h"
-#include "core/preferences/preferences.h"
-#include "core/profiles/profilestore.h"
-#include "core/query/querytext.h"
+#include "core/connections/profiles/profilestore.h"
+#include "core/keys/query/language/querytext.h"
 #include "core/transfer/keysource.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/etcdserver.h"
 #include "tests/ui/window/drivenwindow.h"
-#include "ui/keylist/results/resulttable.h"
-#include "ui/keys/keysworkspace.h"
+#include "ui/keys/browser/results/resulttable.h"
+#include "ui/keys/page/keysworkspace.h"
 
 #include <QApplication>
 #include <QCommandLineParser>

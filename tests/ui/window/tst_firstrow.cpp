@@ -1,26 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The frame that all pages share: where the content begins, and how a sheet covers a page.
-#include "core/base/heartbeat.h"
+#include "core/base/async/heartbeat.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/kubernetesobjects.h"
 #include "tests/support/timing.h"
 #include "tests/ui/window/drivenwindow.h"
-#include "ui/access/accessworkspace.h"
-#include "ui/changes/changesworkspace.h"
-#include "ui/cluster/clusterworkspace.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/leases/leasesworkspace.h"
-#include "ui/locks/locksworkspace.h"
+#include "ui/analysis/usage/usageworkspace.h"
+#include "ui/cluster/access/accessworkspace.h"
+#include "ui/cluster/page/clusterworkspace.h"
+#include "ui/coordination/leases/leasesworkspace.h"
+#include "ui/coordination/locks/locksworkspace.h"
+#include "ui/edit/changes/changesworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
 #include "ui/transfer/transferworkspace.h"
-#include "ui/usage/usageworkspace.h"
 #include "ui/watch/watchworkspace.h"
-#include "ui/widgets/framerow.h"
-#include "ui/widgets/layouts.h"
+#include "ui/widgets/layout/framerow.h"
+#include "ui/widgets/layout/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/pageframe.h"
-#include "ui/workspace/sheet.h"
+#include "ui/workspace/sheets/sheet.h"
 
 #include <QAbstractScrollArea>
 #include <QHeaderView>

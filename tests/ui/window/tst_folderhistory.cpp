@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/foreachcall.h"
-#include "core/history/folderhistory.h"
+#include "core/base/async/foreachcall.h"
+#include "core/history/revisions/folderhistory.h"
 #include "tests/support/seeds.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keyhistory/historymodel.h"
+#include "ui/keys/history/historymodel.h"
 #include "ui/watch/watchworkspace.h"
 
 #include <QApplication>

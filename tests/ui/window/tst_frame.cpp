@@ -6,9 +6,9 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/widgets/flatstyle.h"
-#include "ui/window/sessiontabs.h"
-#include "ui/window/sessionview.h"
+#include "ui/widgets/style/flatstyle.h"
+#include "ui/window/frame/sessiontabs.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QAction>
 #include <QLabel>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/heartbeat.h"
+#include "core/base/async/heartbeat.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/steadytime.h"
-#include "core/cluster/health.h"
+#include "core/cluster/health/health.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"
-#include "ui/traffic/trafficview.h"
+#include "ui/cluster/traffic/trafficview.h"
 
 #include <QApplication>
 #include <QTest>

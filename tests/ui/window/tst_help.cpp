@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/common/language.h"
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "tests/support/etcdserver.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QClipboard>
 #include <QDir>

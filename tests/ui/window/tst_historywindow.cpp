@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/foreachcall.h"
-#include "core/history/keyhistory.h"
-#include "core/history/pastcomparison.h"
+#include "core/base/async/foreachcall.h"
+#include "core/history/revisions/keyhistory.h"
+#include "core/history/revisions/pastcomparison.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keyhistory/pasttree.h"
-#include "ui/keylist/keybrowser.h"
+#include "ui/keys/browser/keybrowser.h"
+#include "ui/keys/history/pasttree.h"
 
 #include <QAction>
 #include <QApplication>

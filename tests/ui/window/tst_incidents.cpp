@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/maintenance/maintenanceplan.h"
+#include "core/cluster/maintenance/maintenanceplan.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"
 #include "ui/text/cluster/divergencetext.h"

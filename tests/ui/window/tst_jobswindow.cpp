@@ -3,12 +3,12 @@
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/access/accessworkspace.h"
-#include "ui/cluster/clusterworkspace.h"
-#include "ui/leases/leasesworkspace.h"
+#include "ui/cluster/access/accessworkspace.h"
+#include "ui/cluster/page/clusterworkspace.h"
+#include "ui/coordination/leases/leasesworkspace.h"
 #include "ui/watch/watchworkspace.h"
-#include "ui/window/closing.h"
-#include "ui/window/readonlyswitch.h"
+#include "ui/window/frame/closing.h"
+#include "ui/window/frame/readonlyswitch.h"
 
 #include <QApplication>
 #include <QProgressBar>

@@ -2,8 +2,8 @@
 #include "app/storage/workkeyring.h"
 #include "app/storage/workoffer.h"
 #include "app/storage/workshelf.h"
-#include "core/edit/savedwork.h"
-#include "core/profiles/memorysecretstore.h"
+#include "core/connections/profiles/memorysecretstore.h"
+#include "core/edit/writes/storage/savedwork.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/putonstage.h"
@@ -11,8 +11,8 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/locks/locksworkspace.h"
-#include "ui/window/closing.h"
+#include "ui/coordination/locks/locksworkspace.h"
+#include "ui/window/frame/closing.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
 #include "tests/ui/objects/objectpagefixture.h"
-#include "ui/cluster/clusterworkspace.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/leases/leasesworkspace.h"
+#include "ui/cluster/page/clusterworkspace.h"
+#include "ui/coordination/leases/leasesworkspace.h"
+#include "ui/edit/values/valueeditor.h"
+#include "ui/keys/tree/keytreeview.h"
 #include "ui/transfer/transferworkspace.h"
-#include "ui/values/valueeditor.h"
 #include "ui/watch/watchworkspace.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/widgets/editor/codeeditor.h"
 #include "ui/widgets/keyhint.h"
 #include "ui/widgets/keylabel.h"
 

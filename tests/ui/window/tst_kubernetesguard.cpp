@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/foreachcall.h"
+#include "core/base/async/foreachcall.h"
 #include "tests/support/kubernetesobjects.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/leases/leasesworkspace.h"
-#include "ui/locks/locksworkspace.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/coordination/leases/leasesworkspace.h"
+#include "ui/coordination/locks/locksworkspace.h"
+#include "ui/widgets/editor/codeeditor.h"
 #include "ui/widgets/messagebar.h"
 
 #include <QApplication>

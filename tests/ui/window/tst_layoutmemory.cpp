@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/widgets/listandpage.h"
-#include "ui/window/layoutmemory.h"
+#include "ui/widgets/lists/listandpage.h"
+#include "ui/window/frame/layoutmemory.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QApplication>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "core/store/change.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/drivenwindow.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/locks/locksworkspace.h"
+#include "ui/coordination/locks/locksworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
 
 #include <QApplication>
 #include <QTest>

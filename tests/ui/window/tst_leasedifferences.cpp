@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/leaseboard.h"
-#include "core/keys/valuepreviews.h"
+#include "core/keys/feed/valuepreviews.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/leases/leasesworkspace.h"
+#include "ui/coordination/leases/leasesworkspace.h"
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/openkey.h"
+#include "core/edit/writes/openkey.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/drivenwindow.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/leases/leasesworkspace.h"
-#include "ui/leases/leasetext.h"
-#include "ui/locks/locksworkspace.h"
+#include "ui/coordination/leases/leasesworkspace.h"
+#include "ui/coordination/leases/leasetext.h"
+#include "ui/coordination/locks/locksworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
 #include "ui/text/storetext.h"
-#include "ui/workspace/typedtext.h"
+#include "ui/workspace/fields/typedtext.h"
 
 #include <QAction>
 #include <QApplication>

@@ -4,12 +4,12 @@
 #include "tests/support/keysaccess.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/widgets/emptyview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/widgets/lists/emptyview.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAction>

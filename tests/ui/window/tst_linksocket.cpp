@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tabs/linksocket.h"
-#include "core/base/owneronly.h"
-#include "core/edit/openkey.h"
-#include "core/session/session.h"
+#include "core/base/files/owneronly.h"
+#include "core/connections/session/session.h"
+#include "core/edit/writes/openkey.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/processsignals.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/window/sessionview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QFile>
 #include <QFileInfo>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/bulk/bulkpreview.h"
-#include "core/edit/keyspace.h"
+#include "core/edit/writes/bulk/bulkpreview.h"
+#include "core/edit/writes/keyspace.h"
 #include "core/models/keytreemodel.h"
 #include "core/models/operationlogmodel.h"
 #include "tests/support/askedquestion.h"
@@ -8,11 +8,11 @@
 #include "tests/support/keysaccess.h"
 #include "tests/support/shortcutconflicts.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/keytree/keytreeview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/keys/tree/keytreeview.h"
 #include "ui/widgets/statusdot.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
 #include "ui/workspace/workspace.h"
 
 #include <QApplication>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Locks in the window of a real cluster.
-#include "core/v2/v2locks.h"
+#include "core/client/v2/v2locks.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/locks/locksworkspace.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
+#include "ui/coordination/locks/locksworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QApplication>
 #include <QComboBox>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/maintenance/maintenancerun.h"
+#include "core/cluster/maintenance/maintenancerun.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/otherclient.h"
@@ -8,9 +8,9 @@
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/drivenwindow.h"
 #include "tests/unit/datadir/pastedcommands.h"
-#include "ui/cluster/clusterworkspace.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/window/closing.h"
+#include "ui/cluster/page/clusterworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/window/frame/closing.h"
 
 #include <QAction>
 #include <QApplication>

@@ -3,10 +3,10 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/window/commandpalette.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
-#include "ui/window/startpage.h"
+#include "ui/window/frame/commandpalette.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
+#include "ui/window/frame/startpage.h"
 
 #include <QApplication>
 #include <QDialog>

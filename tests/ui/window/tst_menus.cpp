@@ -3,10 +3,10 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/usage/usageworkspace.h"
-#include "ui/widgets/editoroptions.h"
-#include "ui/widgets/emptyview.h"
+#include "ui/analysis/usage/usageworkspace.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/widgets/editor/editoroptions.h"
+#include "ui/widgets/lists/emptyview.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QClipboard>

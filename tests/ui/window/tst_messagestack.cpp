@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/window/messagestack.h"
+#include "ui/window/frame/messagestack.h"
 
 #include <QApplication>
 #include <QPushButton>

@@ -3,16 +3,16 @@
 // Runs of the program with secrets, and then a search for them in everything that the runs left behind.
 #include "app/common/commandline.h"
 #include "app/window/application.h"
-#include "core/edit/openkey.h"
+#include "core/edit/writes/openkey.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/connections/secretdialog.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/widgets/emptyview.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/sessionview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/widgets/lists/emptyview.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QApplication>
 #include <QDir>

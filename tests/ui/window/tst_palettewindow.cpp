@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/common/language.h"
-#include "core/edit/openkey.h"
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
+#include "core/edit/writes/openkey.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/window/sessionview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QClipboard>
 #include <QLineEdit>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/snapshotopening.h"
+#include "core/analysis/datadir/snapshotopening.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/dragposition.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/keylist/keybrowser.h"
-#include "ui/keys/clipboard/keymimedata.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/window/sessiontabs.h"
+#include "ui/keys/browser/keybrowser.h"
+#include "ui/keys/page/clipboard/keymimedata.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/window/frame/sessiontabs.h"
 
 #include <QClipboard>
 #include <QDropEvent>

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/apps/apprules.h"
-#include "core/apps/definitionfiles.h"
-#include "core/base/storedfile.h"
-#include "core/profiles/memorysecretstore.h"
-#include "core/query/query.h"
-#include "core/rpc/gzip.h"
+#include "core/apps/definitions/apprules.h"
+#include "core/apps/definitions/definitionfiles.h"
+#include "core/base/files/storedfile.h"
+#include "core/client/rpc/gzip.h"
+#include "core/connections/profiles/memorysecretstore.h"
+#include "core/keys/query/query.h"
 #include "core/transfer/copyrun.h"
-#include "core/values/secretrules.h"
+#include "core/values/content/secrets/secretrules.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/programtour.h"
-#include "ui/query/queryfield.h"
+#include "ui/keys/query/queryfield.h"
 
 #include <QClipboard>
 #include <QDirIterator>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tour/playgroundlauncher.h"
+#include "core/connections/session/session.h"
 #include "core/playground/playgroundmember.h"
-#include "core/preferences/preferences.h"
-#include "core/session/session.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/etcdserver.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QApplication>
 #include <QDir>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/access/accessworkspace.h"
-#include "ui/locks/locksworkspace.h"
+#include "ui/cluster/access/accessworkspace.h"
+#include "ui/coordination/locks/locksworkspace.h"
 #include "ui/watch/watchworkspace.h"
 
 #include <QApplication>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tour/tourstop.h"
+#include "core/connections/session/session.h"
 #include "core/models/operationlogmodel.h"
-#include "core/session/session.h"
 #include "tests/support/etcdserver.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/keylist/search/conditionsearch.h"
-#include "ui/keys/keyspaceview.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/window/sessionview.h"
+#include "ui/keys/browser/search/conditionsearch.h"
+#include "ui/keys/page/keyspaceview.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/window/frame/sessionview.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAbstractButton>

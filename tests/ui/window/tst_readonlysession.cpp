@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/openkey.h"
+#include "core/edit/writes/openkey.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/keys/keysworkspace.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/locks/locksworkspace.h"
+#include "ui/coordination/locks/locksworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
+#include "ui/keys/tree/keytreeview.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/readonlyswitch.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/readonlyswitch.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QApplication>
 #include <QLabel>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/snapshotopening.h"
+#include "core/analysis/datadir/snapshotopening.h"
 #include "core/models/markedtext.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/keylist/results/resulttable.h"
-#include "ui/query/catalogsample.h"
-#include "ui/query/queryline.h"
+#include "ui/keys/browser/results/resulttable.h"
+#include "ui/keys/query/catalogsample.h"
+#include "ui/keys/query/queryline.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/workspace/transferrequest.h"
 

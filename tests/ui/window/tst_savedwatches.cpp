@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tabs/rememberedtabs.h"
 #include "app/tabs/sessionrestore.h"
+#include "core/history/watch/savedwatch.h"
 #include "core/store/keyrange.h"
-#include "core/watch/savedwatch.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "ui/watch/watchworkspace.h"

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/testproxy.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/keyeditor/external/editorcommand.h"
-#include "ui/settings/programsettings.h"
+#include "ui/keys/editor/external/editorcommand.h"
 #include "ui/transfer/namespace/manifestsavebar.h"
-#include "ui/widgets/palette.h"
-#include "ui/window/sessionview.h"
+#include "ui/widgets/style/palette.h"
+#include "ui/window/frame/sessionview.h"
+#include "ui/window/settings/programsettings.h"
 #include "ui/workspace/chosenshell.h"
 
 #include <QCheckBox>

@@ -2,16 +2,16 @@
 #include "app/storage/workshelf.h"
 #include "app/tabs/rememberedtabs.h"
 #include "app/tabs/sessionrestore.h"
-#include "core/edit/openkey.h"
+#include "core/edit/writes/openkey.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/keys/keysworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/window/mainwindow.h"
-#include "ui/window/restoredpage.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/mainwindow.h"
+#include "ui/window/frame/restoredpage.h"
+#include "ui/window/frame/sessionview.h"
 
 #include <QApplication>
 #include <QDir>

@@ -6,8 +6,8 @@
 #include "tests/support/otherclient.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/window/sessionview.h"
-#include "ui/window/startpage.h"
+#include "ui/window/frame/sessionview.h"
+#include "ui/window/frame/startpage.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/workspace.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/savedwork.h"
+#include "core/edit/writes/storage/savedwork.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"

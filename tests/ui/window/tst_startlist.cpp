@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/common/commandline.h"
-#include "core/edit/keyspace.h"
-#include "core/profiles/profilestore.h"
-#include "core/session/session.h"
-#include "core/watch/eventlog.h"
+#include "core/connections/profiles/profilestore.h"
+#include "core/connections/session/session.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/history/watch/eventlog.h"
 #include "tests/support/dragposition.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/etcdserver.h"
@@ -12,7 +12,7 @@
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/programrun.h"
 #include "ui/watch/watchworkspace.h"
-#include "ui/window/sessionview.h"
+#include "ui/window/frame/sessionview.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAbstractButton>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/profiles/profileimport.h"
+#include "core/connections/profiles/profileimport.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/connections/connectionsfixture.h"
 #include "ui/connections/connectionspage.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/window/startpage.h"
+#include "ui/window/frame/startpage.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/opentabs.h"
 

@@ -2,8 +2,8 @@
 #include "core/base/steadytime.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/log/operationtext.h"
 #include "ui/watch/watchworkspace.h"
+#include "ui/window/requests/operationtext.h"
 
 #include <QApplication>
 

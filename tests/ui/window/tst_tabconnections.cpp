@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/profiles/profilestore.h"
+#include "core/connections/profiles/profilestore.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
-#include "ui/keytree/keytreeview.h"
-#include "ui/widgets/emptyview.h"
-#include "ui/window/sessionview.h"
-#include "ui/window/startpage.h"
+#include "ui/keys/tree/keytreeview.h"
+#include "ui/widgets/lists/emptyview.h"
+#include "ui/window/frame/sessionview.h"
+#include "ui/window/frame/startpage.h"
 
 #include <QAbstractButton>
 #include <QAction>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/savedwork.h"
-#include "core/preferences/preferences.h"
+#include "core/edit/writes/storage/savedwork.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/tables/tablemodel.h"
+#include "ui/keys/tables/tablemodel.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/txnsource.h"
-#include "core/transactions/txnparser.h"
+#include "core/edit/transactions/txnparser.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"

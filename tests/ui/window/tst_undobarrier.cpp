@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/access/accessworkspace.h"
-#include "ui/cluster/clusterworkspace.h"
-#include "ui/leases/leasesworkspace.h"
-#include "ui/locks/locksworkspace.h"
+#include "ui/cluster/access/accessworkspace.h"
+#include "ui/cluster/page/clusterworkspace.h"
+#include "ui/coordination/leases/leasesworkspace.h"
+#include "ui/coordination/locks/locksworkspace.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAbstractItemView>

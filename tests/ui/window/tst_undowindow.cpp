@@ -2,8 +2,8 @@
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/changes/changetext.h"
-#include "ui/leases/leasesworkspace.h"
+#include "ui/coordination/leases/leasesworkspace.h"
+#include "ui/edit/changes/changetext.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/leaseboard.h"
-#include "core/edit/bulk/bulkrunner.h"
-#include "core/history/paststore.h"
-#include "core/keys/indexcache.h"
+#include "core/edit/writes/bulk/bulkrunner.h"
+#include "core/history/revisions/paststore.h"
+#include "core/keys/feed/indexcache.h"
 #include "core/models/keytreemodel.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/leaselessrelay.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keyhistory/pasttree.h"
-#include "ui/leases/leasesworkspace.h"
-#include "ui/locks/locksworkspace.h"
-#include "ui/transactions/templatemenu.h"
+#include "ui/coordination/leases/leasesworkspace.h"
+#include "ui/coordination/locks/locksworkspace.h"
+#include "ui/edit/transactions/templatemenu.h"
+#include "ui/keys/history/pasttree.h"
 
 #include <QThreadPool>
 

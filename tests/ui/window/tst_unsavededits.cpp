@@ -2,11 +2,11 @@
 //
 // No typed text is lost, and none reaches the server unasked. ETCDSCOPE_SEEDS=100 tries more random orders.
 #include "app/storage/workshelf.h"
-#include "core/edit/savedwork.h"
+#include "core/edit/writes/storage/savedwork.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/keyeditor/keytabbar.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/keys/editor/keytabbar.h"
+#include "ui/widgets/editor/codeeditor.h"
 
 #include <QApplication>
 #include <QFile>

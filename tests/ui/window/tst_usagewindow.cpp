@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/timeline/sessionobservers.h"
-#include "core/usage/sessionusage.h"
+#include "core/analysis/timeline/sessionobservers.h"
+#include "core/analysis/usage/sessionusage.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/shortcutconflicts.h"
 #include "tests/ui/window/drivenwindow.h"
 #include "tests/ui/window/programrun.h"
-#include "ui/cluster/clusterworkspace.h"
-#include "ui/keys/keysworkspace.h"
+#include "ui/analysis/usage/usageworkspace.h"
+#include "ui/cluster/page/clusterworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
 #include "ui/text/format.h"
-#include "ui/usage/usageworkspace.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAbstractItemView>

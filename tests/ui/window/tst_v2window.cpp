@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/drivenwindow.h"
 #include "tests/ui/window/rafttrace.h"
-#include "ui/cluster/clusterworkspace.h"
-#include "ui/keys/keysworkspace.h"
+#include "ui/cluster/page/clusterworkspace.h"
+#include "ui/keys/page/keysworkspace.h"
 #include "ui/transfer/transferworkspace.h"
 
 #include <QApplication>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/preferences/preferences.h"
-#include "core/values/valuetext.h"
+#include "core/values/content/valuetext.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/widgets/codeeditor.h"
+#include "ui/widgets/editor/codeeditor.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

@@ -3,7 +3,7 @@
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/changesfixture.h"
-#include "ui/values/imageview.h"
+#include "ui/edit/values/viewers/imageview.h"
 
 #include <QApplication>
 #include <QBuffer>

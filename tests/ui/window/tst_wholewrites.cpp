@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/history/restoreplan.h"
+#include "core/history/revisions/restoreplan.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/seeds.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/rafttrace.h"
 #include "tests/ui/window/transferfixture.h"
-#include "ui/keyhistory/historylist.h"
-#include "ui/leases/leasesworkspace.h"
-#include "ui/widgets/rowtextview.h"
+#include "ui/coordination/leases/leasesworkspace.h"
+#include "ui/keys/history/historylist.h"
+#include "ui/widgets/editor/rowtextview.h"
 
 #include <QApplication>
 #include <QLabel>

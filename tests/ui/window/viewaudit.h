@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/widgets/palette.h"
-#include "ui/widgets/tabcapture.h"
+#include "ui/widgets/editor/tabcapture.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QAbstractButton>
 #include <QAccessible>

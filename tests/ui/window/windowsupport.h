@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 
 #include <QAbstractButton>
 #include <QAccessible>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/apps/appchanges.h"
-#include "core/apps/apprecognition.h"
-#include "core/apps/appvalues.h"
-#include "core/apps/definitionfiles.h"
+#include "core/apps/definitions/appchanges.h"
+#include "core/apps/definitions/apprecognition.h"
+#include "core/apps/definitions/appvalues.h"
+#include "core/apps/definitions/definitionfiles.h"
 #include "tests/support/shareddata.h"
 #include "tests/unit/apps/appproblems.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/apps/appanalysis.h"
-#include "core/validation/problem.h"
+#include "core/apps/definitions/appanalysis.h"
+#include "core/values/validation/problem.h"
 
 namespace etcdscope {
 

@@ -3,10 +3,10 @@
 // keys with their values, and "changes" has new values, or null for a deleted key. Each line of the output
 // has the "apps", their "stored" problems, the "new" problems of the changes, and what the "general"
 // validator adds.
-#include "core/apps/appchanges.h"
-#include "core/apps/apprecognition.h"
-#include "core/apps/definitionfiles.h"
-#include "core/validation/validator.h"
+#include "core/apps/definitions/appchanges.h"
+#include "core/apps/definitions/apprecognition.h"
+#include "core/apps/definitions/definitionfiles.h"
+#include "core/values/validation/validator.h"
 #include "tests/unit/apps/appproblems.h"
 
 #include <QJsonArray>

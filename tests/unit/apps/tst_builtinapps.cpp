@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/validation/shape.h"
+#include "core/values/validation/shape.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/apps/appdumps.h"
 

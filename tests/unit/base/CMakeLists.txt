@@ -1,4 +1,4 @@
-etcdscope_tests(base USES base)
+etcdscope_tests(base USES core/base)
 etcdscope_test_classes(base CLASSES backoff call diagnosticlog error fileaccess fileclaim filepaths firstanswer heartbeat onworker owneronly ownturn printable result slicer varint wholefile LABELS unit)
 if(NOT WIN32)
   etcdscope_test_classes(base CLASSES searchpath LABELS unit)

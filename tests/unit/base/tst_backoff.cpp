@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/backoff.h"
+#include "core/base/async/backoff.h"
 #include "tests/support/testclass.h"
 
 #include <QSet>

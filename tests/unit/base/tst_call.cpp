@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/call.h"
+#include "core/base/async/call.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

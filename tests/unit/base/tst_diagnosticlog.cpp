@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/async/job.h"
 #include "core/base/diagnosticlog.h"
-#include "core/base/job.h"
 #include "tests/support/testclass.h"
 
 #include <QLoggingCategory>

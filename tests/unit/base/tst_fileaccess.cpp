@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/fileaccess.h"
-#include "core/base/owneronly.h"
-#include "core/base/wholefile.h"
+#include "core/base/files/fileaccess.h"
+#include "core/base/files/owneronly.h"
+#include "core/base/files/wholefile.h"
 #include "tests/support/testclass.h"
 
 #include <QDir>
@@ -14,7 +14,7 @@
 #include <thread>
 
 #ifdef Q_OS_WIN
-#include "core/base/windowsfile.h"
+#include "core/base/files/windowsfile.h"
 
 #include <qt_windows.h>
 #endif

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/fileclaim.h"
-#include "core/base/storedfile.h"
+#include "core/base/files/fileclaim.h"
+#include "core/base/files/storedfile.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>
@@ -11,7 +11,7 @@
 #include <memory>
 
 #ifdef Q_OS_WIN
-#include "core/base/windowsfile.h"
+#include "core/base/files/windowsfile.h"
 
 #include <qt_windows.h>
 #endif

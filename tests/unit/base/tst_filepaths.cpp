@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/filepaths.h"
+#include "core/base/files/filepaths.h"
 #include "tests/support/testclass.h"
 
 #include <QDir>

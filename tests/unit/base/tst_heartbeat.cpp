@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/heartbeat.h"
+#include "core/base/async/heartbeat.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/onworker.h"
+#include "core/base/async/onworker.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/owneronly.h"
+#include "core/base/files/owneronly.h"
 #include "tests/support/testclass.h"
 
 #include <QDir>
@@ -8,7 +8,7 @@
 #include <QTest>
 
 #ifdef Q_OS_WIN
-#include "core/base/windowsfile.h"
+#include "core/base/files/windowsfile.h"
 
 #include <qt_windows.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/slicer.h"
+#include "core/base/async/slicer.h"
 #include "tests/support/testclass.h"
 
 #include <QElapsedTimer>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/owneronly.h"
-#include "core/base/wholefile.h"
+#include "core/base/files/owneronly.h"
+#include "core/base/files/wholefile.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/testclass.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/access/accessrules.h"
+#include "core/cluster/access/accessrules.h"
 #include "tests/support/testclass.h"
 
 #include <QByteArrayList>

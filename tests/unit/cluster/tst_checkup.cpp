@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/checkup.h"
-#include "core/cluster/clusterstate.h"
-#include "core/cluster/findings.h"
-#include "core/cluster/releases.h"
+#include "core/cluster/health/checkup.h"
+#include "core/cluster/health/clusterstate.h"
+#include "core/cluster/health/findings.h"
+#include "core/cluster/health/releases.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

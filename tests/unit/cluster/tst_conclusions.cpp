@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/causes.h"
-#include "core/cluster/conclusions.h"
-#include "core/cluster/findings.h"
-#include "core/cluster/foreignclusters.h"
-#include "core/cluster/memberlocation.h"
-#include "core/cluster/quorum.h"
+#include "core/cluster/health/causes.h"
+#include "core/cluster/health/conclusions.h"
+#include "core/cluster/health/findings.h"
+#include "core/cluster/health/foreignclusters.h"
+#include "core/cluster/health/members/memberlocation.h"
+#include "core/cluster/health/members/quorum.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/clusterstate.h"
-#include "core/cluster/health.h"
+#include "core/cluster/health/clusterstate.h"
+#include "core/cluster/health/health.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/causes.h"
-#include "core/cluster/findings.h"
-#include "core/cluster/metricseries.h"
+#include "core/cluster/health/causes.h"
+#include "core/cluster/health/findings.h"
+#include "core/cluster/health/polling/metricseries.h"
 #include "tests/support/seeds.h"
 #include "tests/support/serverfiles.h"
 #include "tests/support/testclass.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/clusterstate.h"
-#include "core/cluster/findings.h"
-#include "core/cluster/forecast.h"
+#include "core/cluster/health/clusterstate.h"
+#include "core/cluster/health/findings.h"
+#include "core/cluster/health/forecast.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/memberdiff.h"
+#include "core/cluster/health/divergence/memberdiff.h"
 #include "tests/support/testclass.h"
 
 #include <QByteArrayList>

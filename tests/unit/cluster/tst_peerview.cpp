@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/findings.h"
-#include "core/cluster/health.h"
-#include "core/cluster/peercertificatechecks.h"
-#include "core/cluster/peerview.h"
+#include "core/cluster/health/findings.h"
+#include "core/cluster/health/health.h"
+#include "core/cluster/health/members/peerview.h"
+#include "core/cluster/health/peercertificatechecks.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/clusterstate.h"
-#include "core/cluster/progress.h"
-#include "core/cluster/quorum.h"
+#include "core/cluster/health/clusterstate.h"
+#include "core/cluster/health/members/quorum.h"
+#include "core/cluster/health/progress.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

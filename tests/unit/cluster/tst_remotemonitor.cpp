@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/steadytime.h"
-#include "core/cluster/clustermonitor.h"
-#include "core/cluster/health.h"
+#include "core/cluster/health/health.h"
+#include "core/cluster/health/polling/clustermonitor.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

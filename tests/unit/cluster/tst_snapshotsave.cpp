@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/wholefile.h"
-#include "core/maintenance/snapshotsave.h"
+#include "core/base/files/wholefile.h"
+#include "core/cluster/maintenance/snapshotsave.h"
 #include "tests/support/testclass.h"
 
 #include <QByteArrayList>

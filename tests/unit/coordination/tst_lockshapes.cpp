@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/kuberneteslease.h"
-#include "core/kubernetes/knownkeys.h"
 #include "core/store/lockrecipe.h"
+#include "core/values/kubernetes/knownkeys.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

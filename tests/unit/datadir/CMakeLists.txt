@@ -1,7 +1,7 @@
 etcdscope_tests(
   datadir
   SOURCES madereplay.h mixedload.cpp mixedload.h pastedcommands.h replayedtext.h tracingclient.h
-  USES base commands datadir playground snapshot store testsupport
+  USES core/base core/commands core/analysis/datadir core/playground core/client/snapshot core/store testsupport
   LIBRARIES PkgConfig::Archive PkgConfig::Formats Qt6::Network)
 etcdscope_test_classes(datadir CLASSES gapfilling LABELS integration)
 etcdscope_test_classes(datadir CLASSES killedmembers LABELS integration)

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/datadir/logreplay.h"
-#include "core/snapshot/snapshotcontents.h"
+#include "core/analysis/datadir/logreplay.h"
+#include "core/client/snapshot/snapshotcontents.h"
 #include "tests/support/madelog.h"
 
 #include <QByteArrayList>

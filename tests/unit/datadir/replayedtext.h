@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/snapshot/snapshotcontents.h"
+#include "core/client/snapshot/snapshotcontents.h"
 
 #include <QByteArrayList>
 

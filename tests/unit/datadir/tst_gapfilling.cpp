@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/memberfiles.h"
-#include "core/datadir/snapshotsaving.h"
+#include "core/analysis/datadir/memberfiles.h"
+#include "core/analysis/datadir/snapshotsaving.h"
 #include "tests/support/realmember.h"
 #include "tests/unit/datadir/mixedload.h"
 #include "tests/unit/datadir/replayedtext.h"

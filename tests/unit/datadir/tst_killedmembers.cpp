@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/loggedrequest.h"
-#include "core/datadir/memberfiles.h"
-#include "core/datadir/storedfiles.h"
-#include "core/snapshot/snapshotcontents.h"
+#include "core/analysis/datadir/loggedrequest.h"
+#include "core/analysis/datadir/memberfiles.h"
+#include "core/analysis/datadir/storedfiles.h"
+#include "core/client/snapshot/snapshotcontents.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/processsignals.h"
 #include "tests/support/realmember.h"

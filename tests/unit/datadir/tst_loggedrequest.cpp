@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/loggedrequest.h"
-#include "core/datadir/requestfilter.h"
+#include "core/analysis/datadir/loggedrequest.h"
+#include "core/analysis/datadir/requestfilter.h"
 #include "tests/support/madelog.h"
 #include "tests/support/testclass.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/logreplay.h"
-#include "core/datadir/replay/storedmessage.h"
+#include "core/analysis/datadir/logreplay.h"
+#include "core/analysis/datadir/replay/storedmessage.h"
 #include "tests/support/madelog.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/datadir/madereplay.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/analysis/datadir/memberfiles.h"
+#include "core/analysis/datadir/storedfiles.h"
 #include "core/base/childprocess.h"
-#include "core/datadir/memberfiles.h"
-#include "core/datadir/storedfiles.h"
+#include "core/client/snapshot/snapshotcontents.h"
 #include "core/playground/loopbackports.h"
-#include "core/snapshot/snapshotcontents.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/realmember.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/memberfiles.h"
-#include "core/datadir/snapshotopening.h"
-#include "core/datadir/storedfiles.h"
-#include "core/snapshot/packedsnapshot.h"
-#include "core/snapshot/snapshotcontents.h"
+#include "core/analysis/datadir/memberfiles.h"
+#include "core/analysis/datadir/snapshotopening.h"
+#include "core/analysis/datadir/storedfiles.h"
+#include "core/client/snapshot/packedsnapshot.h"
+#include "core/client/snapshot/snapshotcontents.h"
 #include "tests/support/realmember.h"
 #include "tests/unit/snapshot/archivefile.h"
 

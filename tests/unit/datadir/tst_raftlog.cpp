@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/analysis/datadir/loggedrequest.h"
+#include "core/analysis/datadir/raftlog.h"
 #include "core/base/crc32c.h"
-#include "core/datadir/loggedrequest.h"
-#include "core/datadir/raftlog.h"
 #include "tests/support/madelog.h"
 #include "tests/support/realmember.h"
 #include "tests/support/testclass.h"

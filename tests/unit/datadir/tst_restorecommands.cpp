@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/analysis/datadir/memberfiles.h"
+#include "core/analysis/datadir/storedfiles.h"
+#include "core/analysis/datadir/survivorcomparison.h"
+#include "core/client/snapshot/snapshotcontents.h"
 #include "core/commands/restorecommands.h"
-#include "core/datadir/memberfiles.h"
-#include "core/datadir/storedfiles.h"
-#include "core/datadir/survivorcomparison.h"
-#include "core/snapshot/snapshotcontents.h"
 #include "tests/support/shareddata.h"
 #include "tests/unit/datadir/pastedcommands.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/snapshot/boltlayout.h"
-#include "core/snapshot/footprints.h"
-#include "core/snapshot/snapshotcontents.h"
-#include "core/snapshot/snapshotreader.h"
+#include "core/client/snapshot/boltlayout.h"
+#include "core/client/snapshot/footprints.h"
+#include "core/client/snapshot/snapshotcontents.h"
+#include "core/client/snapshot/snapshotreader.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/realmember.h"
 #include "tests/support/seeds.h"

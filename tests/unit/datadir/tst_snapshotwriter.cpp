@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/owneronly.h"
-#include "core/datadir/snapshotsaving.h"
-#include "core/snapshot/snapshotcontents.h"
+#include "core/analysis/datadir/snapshotsaving.h"
+#include "core/base/files/owneronly.h"
+#include "core/client/snapshot/snapshotcontents.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/realmember.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/survivorlist.h"
+#include "core/analysis/datadir/survivorlist.h"
 #include "core/store/maintenance.h"
 #include "tests/unit/datadir/pastedcommands.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/bulk/bulkcopy.h"
-#include "core/edit/bulk/bulkdelete.h"
-#include "core/edit/guard/writeguard.h"
+#include "core/edit/writes/bulk/bulkcopy.h"
+#include "core/edit/writes/bulk/bulkdelete.h"
+#include "core/edit/writes/guard/writeguard.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/bulk/bulkmapping.h"
-#include "core/edit/bulk/bulkplan.h"
-#include "core/edit/bulk/bulkscope.h"
+#include "core/edit/writes/bulk/bulkmapping.h"
+#include "core/edit/writes/bulk/bulkplan.h"
+#include "core/edit/writes/bulk/bulkscope.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

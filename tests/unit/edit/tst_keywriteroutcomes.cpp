@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/draft.h"
-#include "core/edit/guard/writeguard.h"
-#include "core/edit/journal.h"
-#include "core/edit/keywriter.h"
+#include "core/edit/writes/draft.h"
+#include "core/edit/writes/guard/writeguard.h"
+#include "core/edit/writes/journal.h"
+#include "core/edit/writes/keywriter.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/journal.h"
-#include "core/edit/pendingchanges.h"
-#include "core/edit/savedwork.h"
-#include "core/preferences/preferences.h"
+#include "core/edit/writes/journal.h"
+#include "core/edit/writes/pendingchanges.h"
+#include "core/edit/writes/storage/savedwork.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

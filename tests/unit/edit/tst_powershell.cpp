@@ -3,7 +3,7 @@
 #include "core/commands/putsource.h"
 #include "core/commands/scriptformat.h"
 #include "core/commands/shellcommand.h"
-#include "core/transactions/txnparser.h"
+#include "core/edit/transactions/txnparser.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/owneronly.h"
-#include "core/edit/savedwork.h"
-#include "core/edit/stage/staging.h"
-#include "core/edit/workkeeper.h"
+#include "core/base/files/owneronly.h"
+#include "core/edit/writes/stage/staging.h"
+#include "core/edit/writes/storage/savedwork.h"
+#include "core/edit/writes/storage/workkeeper.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/savedwork.h"
-#include "core/edit/valuedocument.h"
-#include "core/replace/keyreplacer.h"
-#include "core/values/secret.h"
-#include "core/values/valueline.h"
+#include "core/edit/replace/keyreplacer.h"
+#include "core/edit/writes/storage/savedwork.h"
+#include "core/edit/writes/valuedocument.h"
+#include "core/values/content/secrets/secret.h"
+#include "core/values/content/valueline.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/guard/writeguard.h"
-#include "core/edit/writerun.h"
+#include "core/edit/writes/guard/writeguard.h"
+#include "core/edit/writes/writerun.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"

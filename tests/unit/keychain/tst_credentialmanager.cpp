@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keychain/keychainsecretstore.h"
+#include "core/connections/keychain/keychainsecretstore.h"
 
 #include "tests/support/testclass.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keychain/keychainsecretstore.h"
+#include "core/connections/keychain/keychainsecretstore.h"
 
-#include "core/keychain/keychainprobe.h"
+#include "core/connections/keychain/keychainprobe.h"
 #include "tests/support/testclass.h"
 
 #include <QDBusConnection>

@@ -1,4 +1,4 @@
-etcdscope_tests(keys SOURCES keyindextesting.h USES base store keys testdoubles)
+etcdscope_tests(keys SOURCES keyindextesting.h USES core/base core/store core/keys/feed core/keys/index core/keys/search testdoubles)
 etcdscope_test_classes(
   keys
   CLASSES

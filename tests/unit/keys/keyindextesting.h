@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/printable.h"
-#include "core/keys/keyindex.h"
+#include "core/keys/index/keyindex.h"
 
 #include <QStringList>
 

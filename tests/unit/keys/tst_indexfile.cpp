@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/owneronly.h"
-#include "core/keys/indexfile.h"
-#include "core/keys/keyindex.h"
-#include "core/keys/keytree.h"
+#include "core/base/files/owneronly.h"
+#include "core/keys/index/indexfile.h"
+#include "core/keys/index/keyindex.h"
+#include "core/keys/index/keytree.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/indexloader.h"
+#include "core/keys/feed/indexloader.h"
 
-#include "core/keys/keyindex.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/keyindex.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/keys/keyindextesting.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/decodedkey.h"
-#include "core/keys/keymatcher.h"
+#include "core/keys/index/decodedkey.h"
+#include "core/keys/search/keymatcher.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"
 

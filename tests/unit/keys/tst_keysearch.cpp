@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/heartbeat.h"
-#include "core/keys/keyindex.h"
-#include "core/keys/keysearch.h"
+#include "core/base/async/heartbeat.h"
+#include "core/keys/index/keyindex.h"
+#include "core/keys/search/keysearch.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"
 #include "tests/unit/keys/keyindextesting.h"

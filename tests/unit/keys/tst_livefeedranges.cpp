@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A feed of several ranges of keys.
-#include "core/keys/keyindex.h"
-#include "core/keys/livefeed.h"
+#include "core/keys/feed/livefeed.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/steadytime.h"
-#include "core/keys/rowdetails.h"
+#include "core/keys/feed/rowdetails.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/keys/keyindextesting.h"

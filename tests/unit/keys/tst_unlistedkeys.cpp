@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Directories of which only some keys are in the index: their counts stay exact whatever comes and goes, seen
 // or not, against a plain map as the server.
-#include "core/keys/keyindex.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/keys/keyindextesting.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/valuepreviews.h"
+#include "core/keys/feed/valuepreviews.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/keys/keyindextesting.h"

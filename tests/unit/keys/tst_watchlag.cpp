@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/feedlag.h"
-#include "core/keys/keyindex.h"
-#include "core/keys/livefeed.h"
-#include "core/keys/watchlag.h"
+#include "core/keys/feed/feedlag.h"
+#include "core/keys/feed/livefeed.h"
+#include "core/keys/feed/watchlag.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/support/scriptedkeystore.h"
 #include "tests/support/testclass.h"
 

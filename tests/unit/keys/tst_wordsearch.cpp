@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/keyindex.h"
-#include "core/keys/wordsearch.h"
+#include "core/keys/index/keyindex.h"
+#include "core/keys/search/wordsearch.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

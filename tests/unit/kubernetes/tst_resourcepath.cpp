@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/kubernetes/objectkey.h"
-#include "core/kubernetes/resourcepath.h"
-#include "core/kubernetes/storedobject.h"
+#include "core/values/kubernetes/objectkey.h"
+#include "core/values/kubernetes/resourcepath.h"
+#include "core/values/kubernetes/storedobject.h"
 #include "tests/support/kubernetesobjects.h"
 #include "tests/support/testclass.h"
 

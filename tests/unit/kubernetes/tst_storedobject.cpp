@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/kubernetes/writeeffects.h"
+#include "core/values/kubernetes/writeeffects.h"
 #include "tests/support/kubernetesobjects.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/logs/logdigest.h"
-#include "core/logs/logfile.h"
-#include "core/logs/logquote.h"
+#include "core/analysis/logs/logdigest.h"
+#include "core/analysis/logs/logfile.h"
+#include "core/analysis/logs/logquote.h"
 #include "core/text/charset.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/etcdserver.h"

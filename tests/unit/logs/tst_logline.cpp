@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/logs/logline.h"
+#include "core/analysis/logs/logline.h"
 #include "tests/support/logsamples.h"
 #include "tests/support/serverfiles.h"
 #include "tests/support/testclass.h"

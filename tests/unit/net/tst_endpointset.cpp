@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/endpointset.h"
-#include "core/net/pathprefix.h"
-#include "core/net/requestheaders.h"
+#include "core/client/net/endpoints/endpointset.h"
+#include "core/client/net/endpoints/pathprefix.h"
+#include "core/client/net/requestheaders.h"
 #include "tests/support/testclass.h"
 
 #include <QNetworkInterface>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/etcdlink.h"
+#include "core/client/net/endpoints/etcdlink.h"
 #include "tests/support/testclass.h"
 
 #include <QRandomGenerator>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/callpolicy.h"
-#include "core/net/http2session.h"
-#include "core/net/outgoingstream.h"
+#include "core/client/net/callpolicy.h"
+#include "core/client/net/http2/http2session.h"
+#include "core/client/net/http2/outgoingstream.h"
 #include "tests/support/scriptedhttp2server.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/linkmeter.h"
+#include "core/client/net/linkmeter.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/http2reply.h"
-#include "core/net/networkaccess.h"
-#include "core/net/outgoingstream.h"
-#include "core/net/transporterror.h"
+#include "core/client/net/http2/http2reply.h"
+#include "core/client/net/http2/outgoingstream.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/net/transporterror.h"
 #include "tests/support/scriptedhttp2server.h"
 #include "tests/support/testclass.h"
 

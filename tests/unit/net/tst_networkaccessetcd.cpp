@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/heartbeat.h"
-#include "core/net/http2reply.h"
-#include "core/net/networkaccess.h"
-#include "core/net/outgoingstream.h"
+#include "core/base/async/heartbeat.h"
+#include "core/client/net/http2/http2reply.h"
+#include "core/client/net/http2/outgoingstream.h"
+#include "core/client/net/networkaccess.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/hostname.h"
 #include "tests/support/timing.h"

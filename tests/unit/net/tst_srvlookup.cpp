@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/endpointcandidates.h"
-#include "core/net/endpointset.h"
-#include "core/net/srvlookup.h"
+#include "core/client/net/endpoints/endpointcandidates.h"
+#include "core/client/net/endpoints/endpointset.h"
+#include "core/client/net/endpoints/srvlookup.h"
 #include "tests/support/testclass.h"
 
 #include <QMap>

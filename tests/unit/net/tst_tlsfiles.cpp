@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/tlsfiles.h"
-#include "core/net/tlsidentity.h"
+#include "core/client/net/tls/tlsfiles.h"
+#include "core/client/net/tls/tlsidentity.h"
 #include "tests/support/opensslfolder.h"
 #include "tests/support/testclass.h"
 

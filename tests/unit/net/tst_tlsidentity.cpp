@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/networkaccess.h"
-#include "core/net/tlscause.h"
-#include "core/net/tlsidentity.h"
-#include "core/net/tlstrust.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/net/tls/tlscause.h"
+#include "core/client/net/tls/tlsidentity.h"
+#include "core/client/net/tls/tlstrust.h"
 #include "tests/support/opensslfolder.h"
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/kubernetes/valuemarks.h"
-#include "core/preferences/preferences.h"
-#include "core/query/query.h"
-#include "core/query/querymatcher.h"
+#include "core/keys/query/query.h"
+#include "core/keys/query/querymatcher.h"
 #include "core/transfer/exportformat.h"
 #include "core/transfer/keysource.h"
-#include "core/values/changeline.h"
-#include "core/values/conflicts.h"
-#include "core/values/fields.h"
-#include "core/values/valuemerge.h"
-#include "core/values/valuetext.h"
+#include "core/values/content/compare/changeline.h"
+#include "core/values/content/compare/conflicts.h"
+#include "core/values/content/compare/valuemerge.h"
+#include "core/values/content/fields.h"
+#include "core/values/content/valuetext.h"
+#include "core/values/kubernetes/valuemarks.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/testclass.h"
@@ -214,5 +214,5 @@ private:
 };
 
 ETCDSCOPE_TEST_MAIN(TestEncryptedValues, QCoreApplication)
-#include "core/values/conflicts.h"
+#include "core/values/content/compare/conflicts.h"
 #include "tst_encryptedvalues.moc"

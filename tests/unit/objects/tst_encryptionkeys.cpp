@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/text/charset.h"
-#include "core/values/encryption.h"
-#include "core/values/fields.h"
-#include "core/values/valuedecoder.h"
+#include "core/values/content/encryption/encryption.h"
+#include "core/values/content/fields.h"
+#include "core/values/content/valuedecoder.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/testclass.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/query/fieldcatalog.h"
-#include "core/query/kubectlcolumns.h"
-#include "core/values/valuedecoder.h"
+#include "core/keys/query/fields/fieldcatalog.h"
+#include "core/keys/query/fields/kubectlcolumns.h"
+#include "core/values/content/valuedecoder.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/datadir/snapshotopening.h"
-#include "core/kubernetes/resourcepath.h"
-#include "core/objects/objectcheck.h"
-#include "core/session/session.h"
+#include "core/analysis/datadir/snapshotopening.h"
+#include "core/connections/session/session.h"
+#include "core/kubernetes/objectcheck.h"
+#include "core/values/kubernetes/resourcepath.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/kubernetesobjects.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/childprocess.h"
-#include "core/base/owneronly.h"
+#include "core/base/files/owneronly.h"
 #include "core/playground/etcdprogram.h"
 #include "core/playground/healthprobe.h"
 #include "core/playground/playground.h"

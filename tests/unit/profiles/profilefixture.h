@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/profiles/profilestore.h"
+#include "core/connections/profiles/profilestore.h"
 
 #include <QFile>
 

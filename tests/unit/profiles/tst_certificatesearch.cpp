@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/profiles/certificatesearch.h"
+#include "core/connections/profiles/certificatesearch.h"
 #include "tests/support/opensslfolder.h"
 #include "tests/support/testclass.h"
 

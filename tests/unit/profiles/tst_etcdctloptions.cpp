@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/profiles/etcdctloptions.h"
-#include "core/profiles/profileimport.h"
+#include "core/connections/profiles/etcdctloptions.h"
+#include "core/connections/profiles/profileimport.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

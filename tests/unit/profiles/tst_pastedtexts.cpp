@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/profiles/profileimport.h"
+#include "core/connections/profiles/profileimport.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/profiles/pastedtexts.h"
 

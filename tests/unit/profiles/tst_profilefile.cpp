@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/owneronly.h"
-#include "core/profiles/profilejson.h"
-#include "core/profiles/profilestore.h"
+#include "core/base/files/owneronly.h"
+#include "core/connections/profiles/profilejson.h"
+#include "core/connections/profiles/profilestore.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/profiles/profilefixture.h"

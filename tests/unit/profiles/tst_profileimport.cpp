@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/profiles/etcdctloptions.h"
-#include "core/profiles/pastedscript.h"
-#include "core/profiles/profileimport.h"
+#include "core/connections/profiles/etcdctloptions.h"
+#include "core/connections/profiles/pastedscript.h"
+#include "core/connections/profiles/profileimport.h"
 #include "tests/support/testclass.h"
 
 #include <QDir>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/profiles/profilestore.h"
+#include "core/connections/profiles/profilestore.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/profiles/profilefixture.h"
 

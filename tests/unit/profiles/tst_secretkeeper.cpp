@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/profiles/memorysecretstore.h"
-#include "core/profiles/secretkeeper.h"
+#include "core/connections/profiles/memorysecretstore.h"
+#include "core/connections/profiles/secretkeeper.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

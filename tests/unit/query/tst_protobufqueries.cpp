@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/query/querymatcher.h"
-#include "core/query/valuefields.h"
-#include "core/tables/tablecontents.h"
+#include "core/apps/tables/tablecontents.h"
+#include "core/keys/query/fields/valuefields.h"
+#include "core/keys/query/querymatcher.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/query/completion.h"
-#include "core/query/query.h"
-#include "core/values/valuedecoder.h"
+#include "core/keys/query/language/completion.h"
+#include "core/keys/query/query.h"
+#include "core/values/content/valuedecoder.h"
 #include "tests/support/queryprinting.h"
 #include "tests/support/testclass.h"
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/query/querymatcher.h"
-#include "core/query/textescapes.h"
-#include "core/replace/keyreplacer.h"
-#include "core/tables/tablecontents.h"
+#include "core/apps/tables/tablecontents.h"
+#include "core/edit/replace/keyreplacer.h"
+#include "core/keys/query/language/textescapes.h"
+#include "core/keys/query/querymatcher.h"
 #include "core/text/charset.h"
-#include "core/values/secretrules.h"
+#include "core/values/content/secrets/secretrules.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 

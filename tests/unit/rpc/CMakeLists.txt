@@ -3,9 +3,9 @@ etcdscope_tests(
   SOURCES
   rpctesting.h
   USES
-  base
-  net
-  rpc
+  core/base
+  core/client/net
+  core/client/rpc
   testdoubles
   testsupport
   LIBRARIES

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
-#include "core/rpc/channel.h"
+#include "core/base/async/call.h"
+#include "core/client/rpc/channel.h"
 
 #include <QEventLoop>
 #include <QSignalSpy>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/rpc/channelprobe.h"
+#include "core/client/rpc/channelprobe.h"
 
-#include "core/net/networkaccess.h"
-#include "core/rpc/gatewaychannel.h"
-#include "core/rpc/grpcchannel.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/rpc/gatewaychannel.h"
+#include "core/client/rpc/grpcchannel.h"
 #include "tests/support/scriptedhttp2server.h"
 #include "tests/support/scriptedhttpserver.h"
 #include "tests/support/testclass.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/rpc/clusterchannel.h"
-#include "core/rpc/methods.h"
+#include "core/client/rpc/clusterchannel.h"
+#include "core/client/rpc/methods.h"
 #include "tests/support/fakechannel.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/rpc/rpctesting.h"

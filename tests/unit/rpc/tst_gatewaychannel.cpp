@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/rpc/gatewaychannel.h"
+#include "core/client/rpc/gatewaychannel.h"
 
-#include "core/net/networkaccess.h"
-#include "core/rpc/credentials.h"
-#include "core/rpc/hotdecoder.h"
-#include "core/rpc/methods.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/rpc/credentials.h"
+#include "core/client/rpc/hotdecoder.h"
+#include "core/client/rpc/methods.h"
 #include "tests/support/scriptedhttpserver.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/rpc/rpctesting.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/rpc/gatewayjson.h"
+#include "core/client/rpc/gatewayjson.h"
 
-#include "core/rpc/methods.h"
+#include "core/client/rpc/methods.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/rpc/rpctesting.h"
 

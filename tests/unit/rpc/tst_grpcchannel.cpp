@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/rpc/grpcchannel.h"
+#include "core/client/rpc/grpcchannel.h"
 
-#include "core/net/networkaccess.h"
-#include "core/rpc/credentials.h"
-#include "core/rpc/methods.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/rpc/credentials.h"
+#include "core/client/rpc/methods.h"
 #include "tests/support/scriptedhttp2server.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/rpc/rpctesting.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/rpc/hotdecoder.h"
+#include "core/client/rpc/hotdecoder.h"
 #include "tests/support/testclass.h"
 
 #include "rpc.pb.h"

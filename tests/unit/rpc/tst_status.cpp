@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/rpc/status.h"
+#include "core/client/rpc/status.h"
 #include "tests/support/testclass.h"
 
 #include "tests/unit/rpc/rpctesting.h"

@@ -1,16 +1,18 @@
 etcdscope_tests(
   session
   USES
-  base
-  net
-  rpc
-  v3
-  v2
-  cluster
-  store
-  keys
-  edit
-  session
+  core/base
+  core/client/net
+  core/client/rpc
+  core/client/v3
+  core/client/v2
+  core/cluster/health
+  core/store
+  core/keys/feed
+  core/keys/index
+  core/keys/search
+  core/edit/writes
+  core/connections/session
   testsupport
   LIBRARIES
   etcdscope_proto

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/session/clientendpoints.h"
+#include "core/connections/session/clientendpoints.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

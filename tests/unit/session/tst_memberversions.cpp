@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/storepulse.h"
-#include "core/net/networkaccess.h"
-#include "core/session/memberversions.h"
-#include "core/session/sessionpolicy.h"
-#include "core/v2/keysapi.h"
-#include "core/v2/v2members.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/v2/keysapi.h"
+#include "core/client/v2/v2members.h"
+#include "core/cluster/health/polling/storepulse.h"
+#include "core/connections/session/memberversions.h"
+#include "core/connections/session/sessionpolicy.h"
 #include "tests/support/scriptedhttpserver.h"
 #include "tests/support/testclass.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/session/relock.h"
-#include "core/session/session.h"
+#include "core/connections/session/relock.h"
+#include "core/connections/session/session.h"
 #include "tests/support/testclass.h"
 
 #include <QNetworkReply>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "tests/support/scriptedhttpserver.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/systemproxies.h"
+#include "core/client/net/endpoints/systemproxies.h"
 
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "tests/support/scriptedhttpserver.h"
 #include "tests/support/testclass.h"
 #include "tests/support/testproxy.h"

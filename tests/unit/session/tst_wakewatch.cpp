@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/session/wakewatch.h"
+#include "core/connections/session/wakewatch.h"
 #include "tests/support/testclass.h"
 
 #include <QSignalSpy>

@@ -1,2 +1,2 @@
-etcdscope_tests(snapshot SOURCES archivefile.h boltfile.h USES base store snapshot LIBRARIES PkgConfig::Archive PkgConfig::Formats)
+etcdscope_tests(snapshot SOURCES archivefile.h boltfile.h USES core/base core/store core/client/snapshot LIBRARIES PkgConfig::Archive PkgConfig::Formats)
 etcdscope_test_classes(snapshot CLASSES hostilesnapshots keyorder newersnapshots packedsnapshots rawfile LABELS unit)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/snapshot/newestkeys.h"
-#include "core/snapshot/snapshotreader.h"
+#include "core/client/snapshot/newestkeys.h"
+#include "core/client/snapshot/snapshotreader.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/snapshot/boltfile.h"
 

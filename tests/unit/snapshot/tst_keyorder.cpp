@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/snapshot/keyorder.h"
+#include "core/client/snapshot/keyorder.h"
 #include "tests/support/testclass.h"
 
 #include <QRandomGenerator>

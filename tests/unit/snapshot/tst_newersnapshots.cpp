@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/snapshot/snapshotreader.h"
+#include "core/client/snapshot/snapshotreader.h"
 #include "tests/support/serverfiles.h"
 #include "tests/support/testclass.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/snapshot/packedsnapshot.h"
-#include "core/snapshot/scratchfile.h"
-#include "core/snapshot/snapshotcontents.h"
+#include "core/client/snapshot/packedsnapshot.h"
+#include "core/client/snapshot/scratchfile.h"
+#include "core/client/snapshot/snapshotcontents.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"

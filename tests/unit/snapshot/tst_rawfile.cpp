@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/snapshot/rawfile.h"
-#include "core/snapshot/scratchfile.h"
+#include "core/client/snapshot/rawfile.h"
+#include "core/client/snapshot/scratchfile.h"
 #include "tests/support/testclass.h"
 
 #include <QDir>

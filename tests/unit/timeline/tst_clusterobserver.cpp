@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/timeline/savedtimeline.h"
+#include "core/analysis/timeline/savedtimeline.h"
 #include "tests/support/eventlines.h"
 #include "tests/support/simulatedcluster.h"
 #include "tests/support/testclass.h"

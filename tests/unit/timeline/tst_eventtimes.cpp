@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/revisionclock.h"
-#include "core/logs/logdigest.h"
-#include "core/timeline/timeline.h"
-#include "core/timeline/timelineexcerpt.h"
+#include "core/analysis/logs/logdigest.h"
+#include "core/analysis/timeline/timeline.h"
+#include "core/analysis/timeline/timelineexcerpt.h"
+#include "core/keys/feed/revisionclock.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

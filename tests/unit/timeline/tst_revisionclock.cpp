@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/revisionclock.h"
+#include "core/keys/feed/revisionclock.h"
 #include "tests/support/testclass.h"
 
 #include <QDateTime>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/journal.h"
-#include "core/keys/keyindex.h"
-#include "core/timeline/compactionlog.h"
-#include "core/timeline/foldertally.h"
-#include "core/timeline/ownwrites.h"
-#include "core/timeline/rangedeletions.h"
-#include "core/timeline/revisionchanges.h"
-#include "core/timeline/surgedetector.h"
-#include "core/timeline/timeline.h"
+#include "core/analysis/timeline/compactionlog.h"
+#include "core/analysis/timeline/foldertally.h"
+#include "core/analysis/timeline/ownwrites.h"
+#include "core/analysis/timeline/rangedeletions.h"
+#include "core/analysis/timeline/revisionchanges.h"
+#include "core/analysis/timeline/surgedetector.h"
+#include "core/analysis/timeline/timeline.h"
+#include "core/edit/writes/journal.h"
+#include "core/keys/index/keyindex.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

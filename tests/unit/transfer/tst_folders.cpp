@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/owneronly.h"
+#include "core/base/files/owneronly.h"
 #include "core/transfer/folderexport.h"
 #include "core/transfer/folderwriter.h"
 #include "core/transfer/import/filenames.h"
@@ -25,7 +25,7 @@
 #include <optional>
 
 #ifdef Q_OS_WIN
-#include "core/base/windowsfile.h"
+#include "core/base/files/windowsfile.h"
 
 #include <qt_windows.h>
 #else

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/ignore/ruledcomparison.h"
-#include "core/values/valuedecoder.h"
+#include "core/values/content/valuedecoder.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 

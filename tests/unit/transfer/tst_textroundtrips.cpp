@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/exportformat.h"
-#include "core/values/notation.h"
-#include "core/values/valuedecoder.h"
+#include "core/values/content/notation.h"
+#include "core/values/content/valuedecoder.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/transfer/textimport.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/tunnel/sshlog.h"
+#include "core/client/tunnel/sshlog.h"
 #include "tests/support/testclass.h"
 
 #include <QByteArray>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/clusterstate.h"
-#include "core/cluster/findings.h"
-#include "core/cluster/metrics.h"
+#include "core/analysis/usage/busykeys.h"
+#include "core/analysis/usage/usagenotes.h"
+#include "core/analysis/usage/usagereport.h"
+#include "core/analysis/usage/writerates.h"
+#include "core/cluster/health/clusterstate.h"
+#include "core/cluster/health/findings.h"
+#include "core/cluster/health/polling/metrics.h"
 #include "core/store/entry.h"
-#include "core/usage/busykeys.h"
-#include "core/usage/usagenotes.h"
-#include "core/usage/usagereport.h"
-#include "core/usage/writerates.h"
 #include "tests/support/testclass.h"
 
 #include <QByteArray>

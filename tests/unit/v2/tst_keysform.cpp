@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/v2/keysform.h"
+#include "core/client/v2/keysform.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

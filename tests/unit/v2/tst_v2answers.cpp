@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Answers of servers that cannot be had here any more.
-#include "core/v2/serverapi.h"
-#include "core/v2/v2access.h"
+#include "core/client/v2/serverapi.h"
+#include "core/client/v2/v2access.h"
 #include "tests/support/testclass.h"
 
 #include <QJsonDocument>

@@ -2,8 +2,8 @@
 //
 // What a real etcd does only rarely: an event that is cut, a history that is over.
 #include "core/base/steadytime.h"
-#include "core/net/networkaccess.h"
-#include "core/v2/v2keystore.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/v2/v2keystore.h"
 #include "tests/support/scriptedhttpserver.h"
 #include "tests/support/testclass.h"
 

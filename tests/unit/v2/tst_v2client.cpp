@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What a real etcd will not do: redirects, a path before everything, answers that break off.
-#include "core/net/callpolicy.h"
-#include "core/v2/v2access.h"
+#include "core/client/net/callpolicy.h"
+#include "core/client/v2/v2access.h"
 #include "tests/support/scriptedhttpserver.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/v2/v2changes.h"
-#include "core/v2/v2entries.h"
-#include "core/v2/v2listingreader.h"
+#include "core/client/v2/v2changes.h"
+#include "core/client/v2/v2entries.h"
+#include "core/client/v2/v2listingreader.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

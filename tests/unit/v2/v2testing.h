@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/net/networkaccess.h"
-#include "core/v2/keysapi.h"
+#include "core/client/net/networkaccess.h"
+#include "core/client/v2/keysapi.h"
 
 #include <QTcpServer>
 #include <QTest>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/v3/kv.h"
+#include "core/client/v3/kv.h"
 
-#include "core/rpc/methods.h"
-#include "core/v3/membercall.h"
-#include "core/v3/v3messages.h"
+#include "core/client/rpc/methods.h"
+#include "core/client/v3/membercall.h"
+#include "core/client/v3/v3messages.h"
 #include "tests/support/fakechannel.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/rpc/rpctesting.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/v3/v3messages.h"
+#include "core/client/v3/v3messages.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

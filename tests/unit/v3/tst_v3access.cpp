@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/rpc/methods.h"
-#include "core/v3/v3access.h"
+#include "core/client/rpc/methods.h"
+#include "core/client/v3/v3access.h"
 #include "tests/support/fakechannel.h"
 #include "tests/support/testclass.h"
 

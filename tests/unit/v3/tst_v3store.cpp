@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/rpc/methods.h"
-#include "core/v3/v3keystore.h"
-#include "core/v3/v3messages.h"
-#include "core/v3/v3services.h"
+#include "core/client/rpc/methods.h"
+#include "core/client/v3/v3keystore.h"
+#include "core/client/v3/v3messages.h"
+#include "core/client/v3/v3services.h"
 #include "tests/support/fakechannel.h"
 #include "tests/support/testclass.h"
 

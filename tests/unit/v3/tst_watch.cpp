@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/v3/watch.h"
+#include "core/client/v3/watch.h"
 
-#include "core/rpc/methods.h"
+#include "core/client/rpc/methods.h"
 #include "tests/support/fakechannel.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/rpc/rpctesting.h"

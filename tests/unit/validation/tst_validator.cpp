@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/preferences/preferences.h"
 #include "core/text/charset.h"
-#include "core/validation/validator.h"
-#include "core/values/configfields.h"
-#include "core/values/fields.h"
+#include "core/values/content/configfields.h"
+#include "core/values/content/fields.h"
+#include "core/values/preferences/preferences.h"
+#include "core/values/validation/validator.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 // Validates cases for agreement.py and planted.py. Each line of the input has a key, the previous value or
 // "-" for a file, and the new value, in Base64. Each line of the output has the problems of that case, with
 // "!" before those that are new.
-#include "core/validation/validator.h"
+#include "core/values/validation/validator.h"
 
 #include <iostream>
 

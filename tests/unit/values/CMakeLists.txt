@@ -1,4 +1,4 @@
-etcdscope_tests(values USES base text values preferences tables)
+etcdscope_tests(values USES core/base core/text core/values/content core/values/preferences core/apps/tables)
 configure_file(places.h.in places.h)
 target_include_directories(test_values PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 etcdscope_test_classes(

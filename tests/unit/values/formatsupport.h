@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/values/notation.h"
-#include "core/values/valuetext.h"
+#include "core/values/content/notation.h"
+#include "core/values/content/valuetext.h"
 #include "places.h"
 
 #include <QProcess>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/changedfields.h"
-#include "core/values/changeline.h"
-#include "core/values/otherchanges.h"
-#include "core/values/secretrules.h"
+#include "core/values/content/compare/changedfields.h"
+#include "core/values/content/compare/changeline.h"
+#include "core/values/content/compare/otherchanges.h"
+#include "core/values/content/secrets/secretrules.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/seeds.h"
 #include "tests/support/testclass.h"

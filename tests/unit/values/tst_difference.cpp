@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/difference.h"
+#include "core/values/content/compare/difference.h"
 #include "tests/support/testclass.h"
 
 #include <QRandomGenerator>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/externaltext.h"
+#include "core/values/content/externaltext.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/changedfields.h"
-#include "core/values/changeline.h"
-#include "core/values/fieldvalues.h"
-#include "core/values/secretfinder.h"
+#include "core/values/content/compare/changedfields.h"
+#include "core/values/content/compare/changeline.h"
+#include "core/values/content/fieldvalues.h"
+#include "core/values/content/secrets/secretfinder.h"
 #include "tests/support/seeds.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/values/formatsupport.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/hexdump.h"
+#include "core/values/content/viewers/hexdump.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/fields.h"
-#include "core/values/jsonescapes.h"
-#include "core/values/secret.h"
-#include "core/values/secretrules.h"
-#include "core/values/valueline.h"
-#include "core/values/valuetext.h"
+#include "core/values/content/fields.h"
+#include "core/values/content/json/jsonescapes.h"
+#include "core/values/content/secrets/secret.h"
+#include "core/values/content/secrets/secretrules.h"
+#include "core/values/content/valueline.h"
+#include "core/values/content/valuetext.h"
 #include "tests/support/testclass.h"
 
 #include <QRandomGenerator>

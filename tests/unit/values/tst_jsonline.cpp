@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/jsonline.h"
+#include "core/values/content/json/jsonline.h"
 
-#include "core/values/jsonscanner.h"
-#include "core/values/valuetext.h"
+#include "core/values/content/json/jsonscanner.h"
+#include "core/values/content/valuetext.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/jsonrewriter.h"
+#include "core/values/content/json/jsonrewriter.h"
 
 #include "tests/support/testclass.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/jsonscanner.h"
+#include "core/values/content/json/jsonscanner.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/formats/kubernetesscalars.h"
-#include "core/values/kubernetesobject.h"
+#include "core/values/content/formats/kubernetesscalars.h"
+#include "core/values/content/kubernetesobject.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
@@ -207,7 +207,7 @@ private slots:
 
     void theNewestReleaseIsThatOfTheTable()
     {
-        QVERIFY(contentsOf(valuesFolder() + u"../../../core/values/formats/kubernetesfields.inc"_s)
+        QVERIFY(contentsOf(valuesFolder() + u"../../../core/values/content/formats/kubernetesfields.inc"_s)
                     .contains(" to "_ba + newestKubernetes() + ". Do not edit."));
     }
 

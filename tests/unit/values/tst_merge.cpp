@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/merge.h"
-#include "core/values/valuemerge.h"
+#include "core/values/content/compare/merge.h"
+#include "core/values/content/compare/valuemerge.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/values/formatsupport.h"
 

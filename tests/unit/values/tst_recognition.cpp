@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/valuedecoder.h"
+#include "core/values/content/valuedecoder.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/values/formatsupport.h"
 

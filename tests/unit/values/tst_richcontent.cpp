@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/certificates.h"
-#include "core/values/changeline.h"
-#include "core/values/richcontent.h"
-#include "core/values/valueline.h"
-#include "core/values/webtoken.h"
+#include "core/values/content/compare/changeline.h"
+#include "core/values/content/valueline.h"
+#include "core/values/content/viewers/certificates.h"
+#include "core/values/content/viewers/richcontent.h"
+#include "core/values/content/viewers/webtoken.h"
 #include "tests/support/samplecredentials.h"
 #include "tests/support/testclass.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/safefilename.h"
+#include "core/values/content/safefilename.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/utf8.h"
-#include "core/values/textconversion.h"
+#include "core/values/content/textconversion.h"
 #include "tests/support/testclass.h"
 
 #include <QRandomGenerator>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/conflicts.h"
-#include "core/values/resolution.h"
-#include "core/values/valuemerge.h"
+#include "core/values/content/compare/conflicts.h"
+#include "core/values/content/compare/resolution.h"
+#include "core/values/content/compare/valuemerge.h"
 #include "tests/support/seeds.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/values/formatsupport.h"

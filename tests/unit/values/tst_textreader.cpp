@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/textreader.h"
+#include "core/values/content/textreader.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

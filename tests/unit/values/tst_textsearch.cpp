@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/textsearch.h"
+#include "core/values/content/textsearch.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/valuedetector.h"
+#include "core/values/content/valuedetector.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>

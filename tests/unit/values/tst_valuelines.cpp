@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/values/changeline.h"
-#include "core/values/secret.h"
-#include "core/values/valuedecoder.h"
-#include "core/values/valueline.h"
+#include "core/values/content/compare/changeline.h"
+#include "core/values/content/secrets/secret.h"
+#include "core/values/content/valuedecoder.h"
+#include "core/values/content/valueline.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/cluster/findings.h"
+#include "core/cluster/health/findings.h"
 #include "ui/text/alert.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/cluster/chartscale.h"
 
-#include "core/timeline/timeline.h"
+#include "core/analysis/timeline/timeline.h"
 
 #include <QRectF>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/cluster/clusterstate.h"
+#include "core/cluster/health/clusterstate.h"
 
 class QRectF;
 

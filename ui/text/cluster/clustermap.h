@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/cluster/clusterstate.h"
-#include "core/tunnel/tunnelsettings.h"
+#include "core/client/tunnel/tunnelsettings.h"
+#include "core/cluster/health/clusterstate.h"
 
 #include <QCoreApplication>
 #include <QLineF>

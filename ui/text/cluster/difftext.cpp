@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/cluster/difftext.h"
 
-#include "core/base/refusingalarm.h"
+#include "core/base/async/refusingalarm.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"

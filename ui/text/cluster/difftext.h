@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/cluster/differingkeys.h"
+#include "core/cluster/health/divergence/differingkeys.h"
 
 #include <QCoreApplication>
 #include <QString>

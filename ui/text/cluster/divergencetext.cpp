@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/cluster/divergencetext.h"
 
-#include "core/cluster/divergence.h"
+#include "core/cluster/health/divergence/divergence.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/cluster/quorumtext.h"
 #include "ui/text/format.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/cluster/findingtext.h"
 
-#include "core/net/unixendpoint.h"
+#include "core/client/net/endpoints/unixendpoint.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"

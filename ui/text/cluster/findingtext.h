@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/cluster/causes.h"
-#include "core/cluster/findings.h"
+#include "core/cluster/health/causes.h"
+#include "core/cluster/health/findings.h"
 #include "ui/text/destination.h"
 
 #include <QCoreApplication>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The texts of failed health checks that depend on their cause.
-#include "core/cluster/checkup.h"
-#include "core/cluster/divergence.h"
-#include "core/net/unixendpoint.h"
+#include "core/client/net/endpoints/unixendpoint.h"
+#include "core/cluster/health/checkup.h"
+#include "core/cluster/health/divergence/divergence.h"
 #include "ui/text/cluster/divergencetext.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/membertext.h"

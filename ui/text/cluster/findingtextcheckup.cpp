@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The words for releases, certificates, authentication and TLS.
 
-#include "core/cluster/clusterstate.h"
-#include "core/cluster/findings.h"
-#include "core/cluster/releases.h"
+#include "core/cluster/health/clusterstate.h"
+#include "core/cluster/health/findings.h"
+#include "core/cluster/health/releases.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/cluster/v2upgradetext.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // The words for what fills a database.
 
-#include "core/cluster/clusterstate.h"
-#include "core/cluster/findings.h"
-#include "core/maintenance/maintenanceplan.h"
+#include "core/cluster/health/clusterstate.h"
+#include "core/cluster/health/findings.h"
+#include "core/cluster/maintenance/maintenanceplan.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/format.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The words for each kind of finding. The switch has no default, so a kind without words does not compile.
-#include "core/cluster/releases.h"
-#include "core/net/unixendpoint.h"
+#include "core/client/net/endpoints/unixendpoint.h"
+#include "core/cluster/health/releases.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/cluster/quorumtext.h"

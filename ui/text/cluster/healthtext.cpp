@@ -2,9 +2,9 @@
 #include "ui/text/cluster/healthtext.h"
 
 #include "core/base/steadytime.h"
-#include "core/cluster/clockdrift.h"
-#include "core/cluster/divergence.h"
-#include "core/net/unixendpoint.h"
+#include "core/client/net/endpoints/unixendpoint.h"
+#include "core/cluster/health/clockdrift.h"
+#include "core/cluster/health/divergence/divergence.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/format.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/cluster/clusterstate.h"
-#include "core/cluster/health.h"
+#include "core/cluster/health/clusterstate.h"
+#include "core/cluster/health/health.h"
 #include "ui/text/listcontent.h"
 
 #include <QCoreApplication>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/cluster/clusterstate.h"
-#include "core/cluster/quorum.h"
+#include "core/cluster/health/clusterstate.h"
+#include "core/cluster/health/members/quorum.h"
 
 #include <QCoreApplication>
 #include <QString>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/profiles/profileimport.h"
+#include "core/connections/profiles/profileimport.h"
 
 #include <QString>
 #include <QStringList>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/connections/profiletext.h"
 
-#include "core/net/endpointset.h"
+#include "core/client/net/endpoints/endpointset.h"
 #include "ui/text/connections/tunneltext.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/profiles/profile.h"
+#include "core/connections/profiles/profile.h"
 
 #include <QString>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/connections/tunneltext.h"
 
-#include "core/net/unixendpoint.h"
-#include "core/session/proxyroute.h"
-#include "core/session/session.h"
-#include "core/tunnel/remotefilereader.h"
-#include "core/tunnel/tunnel.h"
+#include "core/client/net/endpoints/unixendpoint.h"
+#include "core/client/tunnel/remotefilereader.h"
+#include "core/client/tunnel/tunnel.h"
+#include "core/connections/session/proxyroute.h"
+#include "core/connections/session/session.h"
 #include "ui/text/errortext.h"
 
 #include <QCoreApplication>

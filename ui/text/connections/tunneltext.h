@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/tunnel/tunnelfailure.h"
+#include "core/client/tunnel/tunnelfailure.h"
 
 class QUrl;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/datadir/losstext.h"
 
-#include "core/datadir/memberfiles.h"
+#include "core/analysis/datadir/memberfiles.h"
 #include "core/store/snapshotinfo.h"
 #include "ui/text/format.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/cluster/findings.h"
-#include "core/datadir/memberfiles.h"
+#include "core/analysis/datadir/memberfiles.h"
+#include "core/cluster/health/findings.h"
 #include "ui/text/marks.h"
 
 #include <QCoreApplication>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/datadir/requesttext.h"
 
+#include "core/analysis/datadir/loggedrequest.h"
+#include "core/analysis/datadir/raftlog.h"
+#include "core/analysis/datadir/requestfilter.h"
 #include "core/base/printable.h"
-#include "core/datadir/loggedrequest.h"
-#include "core/datadir/raftlog.h"
-#include "core/datadir/requestfilter.h"
 #include "core/store/keyrange.h"
 #include "ui/text/format.h"
 #include "ui/text/revisiontext.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/datadir/requestfilter.h"
-#include "core/datadir/requestoutcome.h"
+#include "core/analysis/datadir/requestfilter.h"
+#include "core/analysis/datadir/requestoutcome.h"
 
 #include <QString>
 

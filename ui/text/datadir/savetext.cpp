@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/datadir/savetext.h"
 
-#include "core/base/filepaths.h"
-#include "core/datadir/memberfiles.h"
-#include "core/datadir/snapshotwriter.h"
+#include "core/analysis/datadir/memberfiles.h"
+#include "core/analysis/datadir/snapshotwriter.h"
+#include "core/base/files/filepaths.h"
 #include "core/store/snapshotinfo.h"
 #include "ui/text/format.h"
 

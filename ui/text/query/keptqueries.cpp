@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/query/keptqueries.h"
 
-#include "core/preferences/preferences.h"
-#include "core/query/querytext.h"
+#include "core/keys/query/language/querytext.h"
+#include "core/values/preferences/preferences.h"
 
 #include <QList>
 #include <QString>

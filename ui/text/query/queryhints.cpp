@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/query/fieldcatalog.h"
-#include "core/query/objectfacts.h"
-#include "core/query/query.h"
-#include "core/query/querytally.h"
-#include "core/query/querytext.h"
-#include "core/query/querytree.h"
+#include "core/keys/query/fields/fieldcatalog.h"
+#include "core/keys/query/fields/objectfacts.h"
+#include "core/keys/query/language/querytext.h"
+#include "core/keys/query/language/querytree.h"
+#include "core/keys/query/query.h"
+#include "core/keys/query/querytally.h"
 #include "ui/text/query/querysentences.h"
 
 #include <QCoreApplication>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/query/querysentences.h"
 
-#include "core/query/query.h"
-#include "core/query/querysyntax.h"
-#include "core/query/querytally.h"
-#include "core/query/querytree.h"
+#include "core/keys/query/language/querysyntax.h"
+#include "core/keys/query/language/querytree.h"
+#include "core/keys/query/query.h"
+#include "core/keys/query/querytally.h"
 #include "ui/text/format.h"
 
 #include <QCoreApplication>

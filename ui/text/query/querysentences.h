@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/query/query.h"
-#include "core/query/querytally.h"
+#include "core/keys/query/query.h"
+#include "core/keys/query/querytally.h"
 
 #include <QList>
 #include <QString>

@@ -2,7 +2,7 @@
 #include "ui/text/query/rightstext.h"
 
 #include "core/base/printable.h"
-#include "core/session/session.h"
+#include "core/connections/session/session.h"
 #include "ui/text/errortext.h"
 #include "ui/text/query/searchtext.h"
 

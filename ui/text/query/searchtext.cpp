@@ -2,7 +2,7 @@
 #include "ui/text/query/searchtext.h"
 
 #include "core/base/printable.h"
-#include "core/edit/keyspace.h"
+#include "core/edit/writes/keyspace.h"
 #include "core/models/searchresults.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"

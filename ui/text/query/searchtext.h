@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/searchreading.h"
+#include "core/keys/search/searchreading.h"
 
 #include <QByteArray>
 #include <QString>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/report/reportcharts.h"
 
-#include "core/timeline/timeline.h"
-#include "core/timeline/timelineexcerpt.h"
+#include "core/analysis/timeline/timeline.h"
+#include "core/analysis/timeline/timelineexcerpt.h"
 #include "ui/text/cluster/chartscale.h"
 #include "ui/text/keytext.h"
 #include "ui/text/report/reportfacts.h"

@@ -2,8 +2,8 @@
 #include "ui/text/report/reportchecks.h"
 
 #include "core/base/steadytime.h"
-#include "core/cluster/quorum.h"
-#include "core/net/unixendpoint.h"
+#include "core/client/net/endpoints/unixendpoint.h"
+#include "core/cluster/health/members/quorum.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/healthtext.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/cluster/health.h"
+#include "core/cluster/health/health.h"
 #include "ui/text/report/reportdocument.h"
 
 #include <QJsonObject>

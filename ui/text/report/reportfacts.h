@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/cluster/clusterstate.h"
-#include "core/cluster/differingkeys.h"
-#include "core/cluster/findings.h"
-#include "core/logs/logdigest.h"
+#include "core/analysis/logs/logdigest.h"
+#include "core/analysis/timeline/timelineexcerpt.h"
+#include "core/analysis/usage/usagereport.h"
+#include "core/client/tunnel/tunnelsettings.h"
+#include "core/cluster/health/clusterstate.h"
+#include "core/cluster/health/divergence/differingkeys.h"
+#include "core/cluster/health/findings.h"
 #include "core/store/snapshotinfo.h"
-#include "core/timeline/timelineexcerpt.h"
-#include "core/tunnel/tunnelsettings.h"
-#include "core/usage/usagereport.h"
 #include "ui/text/report/reportprivacy.h"
 
 #include <QDateTime>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/report/reportfindings.h"
 
-#include "core/logs/leaderchanges.h"
-#include "core/logs/logdigest.h"
+#include "core/analysis/logs/leaderchanges.h"
+#include "core/analysis/logs/logdigest.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/report/reportfacts.h"

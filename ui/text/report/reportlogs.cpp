@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/analysis/logs/logdigest.h"
 #include "core/base/printable.h"
-#include "core/logs/logdigest.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/report/reportdocument.h"

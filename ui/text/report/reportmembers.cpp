@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/cluster/clusterstate.h"
-#include "core/cluster/differingkeys.h"
-#include "core/net/unixendpoint.h"
+#include "core/client/net/endpoints/unixendpoint.h"
+#include "core/cluster/health/clusterstate.h"
+#include "core/cluster/health/divergence/differingkeys.h"
 #include "ui/text/cluster/clustermap.h"
 #include "ui/text/cluster/difftext.h"
 #include "ui/text/cluster/hashtext.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/timeline/timelineexcerpt.h"
+#include "core/analysis/timeline/timelineexcerpt.h"
 #include "ui/text/format.h"
 #include "ui/text/report/reportcharts.h"
 #include "ui/text/report/reportdocument.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/analysis/usage/usageculprit.h"
+#include "core/analysis/usage/usagereport.h"
 #include "core/base/printable.h"
 #include "core/store/snapshotinfo.h"
-#include "core/usage/usageculprit.h"
-#include "core/usage/usagereport.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/datadir/losstext.h"
 #include "ui/text/format.h"

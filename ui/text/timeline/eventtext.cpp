@@ -2,7 +2,7 @@
 #include "ui/text/timeline/eventtext.h"
 
 #include "core/base/printable.h"
-#include "core/cluster/clusterstate.h"
+#include "core/cluster/health/clusterstate.h"
 #include "ui/text/cluster/healthtext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/format.h"

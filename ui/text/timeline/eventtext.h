@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/analysis/timeline/timeline.h"
+#include "core/analysis/timeline/timelineevent.h"
 #include "core/base/severity.h"
-#include "core/timeline/timeline.h"
-#include "core/timeline/timelineevent.h"
 
 #include <QCoreApplication>
 #include <QString>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/analysis/usage/usageculprit.h"
+#include "core/analysis/usage/usagereport.h"
 #include "core/base/printable.h"
-#include "core/kubernetes/resourcepath.h"
-#include "core/kubernetes/storedobject.h"
-#include "core/usage/usageculprit.h"
-#include "core/usage/usagereport.h"
+#include "core/values/kubernetes/resourcepath.h"
+#include "core/values/kubernetes/storedobject.h"
 #include "ui/text/usage/usagesentences.h"
 
 #include <QCoreApplication>

@@ -3,7 +3,7 @@
 
 #include "core/base/error.h"
 #include "core/base/printable.h"
-#include "core/query/querymatcher.h"
+#include "core/keys/query/querymatcher.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/usage/usageculprit.h"
-#include "core/usage/usagereport.h"
-#include "core/usage/usagesurvey.h"
+#include "core/analysis/usage/usageculprit.h"
+#include "core/analysis/usage/usagereport.h"
+#include "core/analysis/usage/usagesurvey.h"
 
 #include <QByteArray>
 #include <QString>

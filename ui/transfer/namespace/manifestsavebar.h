@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
-#include "core/objects/namespaceplan.h"
+#include "core/base/async/call.h"
+#include "core/kubernetes/namespaceplan.h"
 
 #include <QBitArray>
 #include <QString>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/namespace/manifestview.h"
 
-#include "core/values/secret.h"
-#include "ui/widgets/gutter.h"
-#include "ui/widgets/linerow.h"
-#include "ui/widgets/palette.h"
-#include "ui/widgets/spacedtextedit.h"
-#include "ui/widgets/syntaxcolours.h"
-#include "ui/widgets/valueclipboard.h"
+#include "core/values/content/secrets/secret.h"
+#include "ui/widgets/editor/gutter.h"
+#include "ui/widgets/editor/linerow.h"
+#include "ui/widgets/editor/spacedtextedit.h"
+#include "ui/widgets/editor/syntaxcolours.h"
+#include "ui/widgets/editor/valueclipboard.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QAbstractListModel>
 #include <QContextMenuEvent>

@@ -2,16 +2,16 @@
 #include "ui/transfer/namespace/namespacechoice.h"
 
 #include "core/base/printable.h"
-#include "core/edit/keyspace.h"
+#include "core/edit/writes/keyspace.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/transfer/namespace/namespacereader.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/formlayout.h"
-#include "ui/widgets/framerow.h"
+#include "ui/widgets/layout/formlayout.h"
+#include "ui/widgets/layout/framerow.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/palette.h"
 #include "ui/workspace/clocktext.h"
 
 #include <QComboBox>

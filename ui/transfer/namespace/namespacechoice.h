@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/workspace/typedrevision.h"
+#include "ui/workspace/fields/typedrevision.h"
 
 #include <QByteArrayList>
 #include <QList>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/namespace/namespacereader.h"
 
-#include "core/base/chained.h"
-#include "core/base/foreachcall.h"
-#include "core/edit/keyspace.h"
-#include "core/preferences/preferences.h"
+#include "core/base/async/chained.h"
+#include "core/base/async/foreachcall.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/values/preferences/preferences.h"
 #include "ui/transfer/openplaces.h"
 
 #include <algorithm>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/call.h"
-#include "core/history/historyspan.h"
-#include "core/objects/lostnamespaces.h"
-#include "core/objects/namespaceplan.h"
+#include "core/base/async/call.h"
+#include "core/history/revisions/historyspan.h"
+#include "core/kubernetes/lostnamespaces.h"
+#include "core/kubernetes/namespaceplan.h"
 
 #include <QBitArray>
 #include <QByteArrayList>

@@ -3,10 +3,10 @@
 
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
-#include "ui/text/objects/remarktext.h"
-#include "ui/widgets/listhabits.h"
-#include "ui/widgets/palette.h"
+#include "ui/text/kubernetes/remarktext.h"
+#include "ui/widgets/lists/listhabits.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/palette.h"
 
 #include <QMap>
 #include <QStringList>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/objects/namespaceplan.h"
-#include "ui/widgets/listcell.h"
+#include "core/kubernetes/namespaceplan.h"
+#include "ui/widgets/lists/listcell.h"
 
 #include <QAbstractItemModel>
 #include <QBitArray>

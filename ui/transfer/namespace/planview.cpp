@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/namespace/planview.h"
 
-#include "ui/widgets/columnpolicy.h"
-#include "ui/widgets/framerow.h"
-#include "ui/widgets/headersort.h"
-#include "ui/widgets/listcell.h"
-#include "ui/widgets/namefit.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/layout/framerow.h"
+#include "ui/widgets/lists/columnpolicy.h"
+#include "ui/widgets/lists/headersort.h"
+#include "ui/widgets/lists/listcell.h"
+#include "ui/widgets/lists/namefit.h"
+#include "ui/widgets/style/palette.h"
 #include "ui/widgets/textdirection.h"
 
 #include <QApplication>

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/cli/cliprogram.h"
+
+#include "app/cli/verbs.h"
+#include "app/common/language.h"
+#include "app/common/processstart.h"
+
+#include <QCoreApplication>
+
+namespace etcdscope {
+
+namespace {
+
+int runCliAsAsked(int argc, char **argv)
+{
+    if (const std::optional<int> status = prepareProcess("etcdscope-cli", argc, argv))
+        return *status;
+    const QStringList arguments = processArguments(argc, argv);
+    const QCoreApplication application(argc, argv);
+    const Language language(savedLanguage());
+    return runVerbOrHelp(arguments, QStringLiteral(ETCDSCOPE_VERSION));
+}
+
+} // namespace
+
+int runCli(int argc, char **argv)
+{
+    const int status = runCliAsAsked(argc, argv);
+    endWithoutUnloading(status);
+    return status;
+}
+
+} // namespace etcdscope

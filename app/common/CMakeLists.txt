@@ -1,0 +1,32 @@
+# What the subcommands share with the window.
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  commandline.cpp
+  commandline.h
+  connectionnames.cpp
+  connectionnames.h
+  filekind.cpp
+  filekind.h
+  language.cpp
+  language.h
+  processstart.cpp
+  processstart.h
+  USES
+  core/base
+  core/text
+  core/values/content
+  core/store
+  core/client/net
+  core/client/snapshot
+  core/client/tunnel
+  core/keys/feed
+  core/transfer
+  core/connections/profiles
+  core/connections/session
+  core/analysis/datadir
+  core/analysis/logs
+  ui/text
+  app/cli
+  LIBRARIES
+  Qt6::Network)

@@ -1,0 +1,36 @@
+etcdscope_module(
+  OPTIMISATION medium
+  SOURCES
+  folderreader.cpp
+  folderreader.h
+  foldertable.cpp
+  foldertable.h
+  keytype.cpp
+  keytype.h
+  rowstager.cpp
+  rowstager.h
+  slots.cpp
+  slots.h
+  subfolderrows.cpp
+  subfolderrows.h
+  tablecontents.cpp
+  tablecontents.h
+  tableexpiries.cpp
+  tableexpiries.h
+  tablefilter.cpp
+  tablefilter.h
+  tablelayout.cpp
+  tablelayout.h
+  tabletext.cpp
+  tabletext.h
+  USES
+  core/base
+  core/text
+  core/values/content
+  core/values/preferences
+  core/values/validation
+  core/store
+  core/keys/index
+  core/keys/query
+  core/keys/search
+  core/edit/writes)

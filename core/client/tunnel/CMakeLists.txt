@@ -1,0 +1,35 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  askpass.cpp
+  askpass.h
+  askpasswindows.cpp
+  kubectlquery.cpp
+  kubectlquery.h
+  remotefilereader.cpp
+  remotefilereader.h
+  sshanswerer.h
+  sshcaller.cpp
+  sshcaller.h
+  sshconversation.cpp
+  sshconversation.h
+  sshlog.cpp
+  sshlog.h
+  sshquestion.cpp
+  sshquestion.h
+  tunnel.cpp
+  tunnel.h
+  tunnelfailure.cpp
+  tunnelfailure.h
+  tunnelgate.cpp
+  tunnelgate.h
+  tunnelprocess.cpp
+  tunnelprocess.h
+  tunnelprogram.cpp
+  tunnelprogram.h
+  tunnelsettings.cpp
+  tunnelsettings.h
+  USES
+  core/base
+  LIBRARIES
+  Qt6::Network)

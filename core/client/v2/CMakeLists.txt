@@ -1,0 +1,70 @@
+etcdscope_module(
+  OPTIMISATION medium
+  SOURCES
+  answers.cpp
+  answers.h
+  client.cpp
+  client.h
+  delivery.cpp
+  delivery.h
+  errors.cpp
+  errors.h
+  exchange.cpp
+  exchange.h
+  keysapi.cpp
+  keysapi.h
+  keysform.cpp
+  keysform.h
+  keysjson.cpp
+  keysjson.h
+  longpoll.cpp
+  longpoll.h
+  serverapi.cpp
+  serverapi.h
+  timetolive.h
+  v2access.cpp
+  v2access.h
+  v2changes.cpp
+  v2changes.h
+  v2changestream.cpp
+  v2changestream.h
+  v2commit.cpp
+  v2commit.h
+  v2conditions.cpp
+  v2conditions.h
+  v2entries.cpp
+  v2entries.h
+  v2keystore.cpp
+  v2keystore.h
+  v2listing.cpp
+  v2listing.h
+  v2listingreader.cpp
+  v2listingreader.h
+  v2lockclaim.cpp
+  v2lockclaim.h
+  v2lockqueue.cpp
+  v2lockqueue.h
+  v2locks.cpp
+  v2locks.h
+  v2lockwatch.cpp
+  v2lockwatch.h
+  v2maintenance.cpp
+  v2maintenance.h
+  v2members.cpp
+  v2members.h
+  v2services.cpp
+  v2services.h
+  v2ttlcache.cpp
+  v2ttlcache.h
+  v2ttlsearch.cpp
+  v2ttlsearch.h
+  USES
+  core/base
+  core/store
+  core/client/net
+  LIBRARIES
+  Qt6::Network)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
+  # At -O2, GCC 12 loses track of what the variant in a moved Result<std::vector<User>> holds.
+  target_compile_options(etcdscope_core_client_v2 PRIVATE -Wno-maybe-uninitialized)
+endif()

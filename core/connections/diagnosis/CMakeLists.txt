@@ -1,0 +1,27 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  connectioncause.cpp
+  connectioncause.h
+  connectiontest.cpp
+  connectiontest.h
+  endpointtest.cpp
+  endpointtest.h
+  endpointtestport.cpp
+  endpointtestv2.cpp
+  healthcheck.cpp
+  healthcheck.h
+  knownhealth.cpp
+  knownhealth.h
+  USES
+  core/base
+  core/store
+  core/client/net
+  core/client/rpc
+  core/client/tunnel
+  core/client/v2
+  core/client/v3
+  core/cluster/health
+  core/connections/session
+  LIBRARIES
+  Qt6::Network)

@@ -1,0 +1,20 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  handtransaction.cpp
+  handtransaction.h
+  transactioncheck.cpp
+  transactioncheck.h
+  transactionvalidation.cpp
+  transactionvalidation.h
+  txncommand.cpp
+  txncommand.h
+  txnparser.cpp
+  txnparser.h
+  USES
+  core/base
+  core/text
+  core/values/validation
+  core/store
+  core/keys/feed
+  core/edit/writes)

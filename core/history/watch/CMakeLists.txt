@@ -1,0 +1,30 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  changejudge.cpp
+  changejudge.h
+  eventlog.cpp
+  eventlog.h
+  eventmatcher.cpp
+  eventmatcher.h
+  eventsource.h
+  recorder.cpp
+  recorder.h
+  replay.cpp
+  replay.h
+  savedwatch.cpp
+  savedwatch.h
+  watcher.cpp
+  watcher.h
+  watchevent.cpp
+  watchevent.h
+  USES
+  core/base
+  core/text
+  core/values/content
+  core/values/preferences
+  core/store
+  core/keys/feed
+  core/keys/query
+  core/edit/writes
+  core/history/revisions)

@@ -1,0 +1,31 @@
+etcdscope_module(
+  OPTIMISATION high
+  SOURCES
+  byterange.h
+  decodedkey.cpp
+  decodedkey.h
+  indexfile.cpp
+  indexfile.h
+  indexwalk.cpp
+  indexwalk.h
+  keyblock.cpp
+  keyblock.h
+  keychanges.cpp
+  keychanges.h
+  keycount.cpp
+  keycount.h
+  keycursor.cpp
+  keycursor.h
+  keyindex.cpp
+  keyindex.h
+  keysample.cpp
+  keysample.h
+  keytree.cpp
+  keytree.h
+  rowspan.h
+  slab.h
+  USES
+  core/base
+  core/store
+  LIBRARIES
+  PkgConfig::Zstd)

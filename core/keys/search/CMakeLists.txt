@@ -1,0 +1,29 @@
+etcdscope_module(
+  OPTIMISATION high
+  SOURCES
+  fuzzypattern.cpp
+  fuzzypattern.h
+  keyhits.cpp
+  keyhits.h
+  keymatcher.cpp
+  keymatcher.h
+  keysearch.cpp
+  keysearch.h
+  prefixsearch.cpp
+  prefixsearch.h
+  regexoptions.h
+  rowfilter.h
+  searchreading.cpp
+  searchreading.h
+  similarnames.cpp
+  similarnames.h
+  textfilter.cpp
+  textfilter.h
+  wildcardpattern.cpp
+  wildcardpattern.h
+  wordsearch.cpp
+  wordsearch.h
+  USES
+  core/base
+  core/store
+  core/keys/index)

@@ -1,0 +1,19 @@
+etcdscope_module(
+  OPTIMISATION medium
+  SOURCES
+  knownkeys.cpp
+  knownkeys.h
+  objectkey.cpp
+  objectkey.h
+  protobuffields.h
+  resourcepath.cpp
+  resourcepath.h
+  secretmarks.cpp
+  secretmarks.h
+  storedobject.cpp
+  storedobject.h
+  valuemarks.h
+  writeeffects.cpp
+  writeeffects.h
+  USES
+  core/base)

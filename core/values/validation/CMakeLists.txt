@@ -1,0 +1,28 @@
+etcdscope_module(
+  OPTIMISATION medium
+  SOURCES
+  characterchecks.cpp
+  characterchecks.h
+  checkmode.h
+  conflictmarkers.cpp
+  conflictmarkers.h
+  document.cpp
+  document.h
+  excuses.cpp
+  excuses.h
+  fieldchecks.cpp
+  fieldchecks.h
+  inidialects.cpp
+  inidialects.h
+  opposites.cpp
+  opposites.h
+  problem.cpp
+  problem.h
+  shape.cpp
+  shape.h
+  validator.cpp
+  validator.h
+  USES
+  core/base
+  core/text
+  core/values/content)

@@ -1,5 +1,0 @@
-foreach(room text widgets workspace query values objects tables review leases keytree keylist keybulk keyeditor keyhistory keys watch transactions changes transfer log locks report timeline datadir traffic cluster usage access connections settings help window)
-  if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${room}/CMakeLists.txt")
-    add_subdirectory(${room})
-  endif()
-endforeach()

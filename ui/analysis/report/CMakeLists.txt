@@ -1,0 +1,21 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  reportpreview.cpp
+  reportpreview.h
+  savereport.cpp
+  savereport.h
+  savereportdialog.cpp
+  savereportdialog.h
+  USES
+  core/base
+  core/connections/session
+  core/analysis/timeline
+  core/analysis/usage
+  ui/text
+  ui/widgets
+  ui/workspace
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)

@@ -1,0 +1,32 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  accessquestion.cpp
+  accessquestion.h
+  accesstext.cpp
+  accesstext.h
+  accessworkspace.cpp
+  accessworkspace.h
+  accountpage.cpp
+  accountpage.h
+  accountsheet.cpp
+  accountsheet.h
+  permissionmatrix.cpp
+  permissionmatrix.h
+  permissionsheet.cpp
+  permissionsheet.h
+  realm.h
+  USES
+  core/base
+  core/store
+  core/keys/search
+  core/cluster/access
+  core/connections/profiles
+  core/connections/session
+  ui/text
+  ui/widgets
+  ui/workspace
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)

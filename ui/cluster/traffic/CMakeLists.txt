@@ -1,0 +1,22 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  busykeyspane.cpp
+  busykeyspane.h
+  requestspane.cpp
+  requestspane.h
+  trafficview.cpp
+  trafficview.h
+  USES
+  core/base
+  core/keys/feed
+  core/edit/writes
+  core/cluster/health
+  core/connections/session
+  core/analysis/usage
+  ui/text
+  ui/widgets
+  ui/workspace
+  LIBRARIES
+  Qt6::Network
+  Qt6::Widgets)

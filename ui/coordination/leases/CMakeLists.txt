@@ -1,0 +1,35 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  leasechart.cpp
+  leasechart.h
+  leasekeytable.cpp
+  leasekeytable.h
+  leasepage.cpp
+  leasepage.h
+  leasesworkspace.cpp
+  leasesworkspace.h
+  leasetext.cpp
+  leasetext.h
+  putbacksheet.cpp
+  putbacksheet.h
+  revokesheet.cpp
+  revokesheet.h
+  USES
+  core/base
+  core/values/kubernetes
+  core/values/preferences
+  core/store
+  core/keys/search
+  core/edit/writes
+  core/coordination
+  core/connections/session
+  ui/text
+  ui/widgets
+  ui/workspace
+  ui/edit/review
+  ui/edit/values
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)

@@ -1,0 +1,32 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  acquiresheet.cpp
+  acquiresheet.h
+  breaksheet.cpp
+  breaksheet.h
+  lockpage.cpp
+  lockpage.h
+  locksworkspace.cpp
+  locksworkspace.h
+  locktext.cpp
+  locktext.h
+  prefixrow.cpp
+  prefixrow.h
+  USES
+  core/base
+  core/values/preferences
+  core/store
+  core/keys/search
+  core/edit/writes
+  core/coordination
+  core/connections/session
+  core/commands
+  ui/text
+  ui/widgets
+  ui/workspace
+  ui/coordination/leases
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)

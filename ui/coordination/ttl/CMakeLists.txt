@@ -1,0 +1,29 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  expirypanel.cpp
+  expirypanel.h
+  leasenote.cpp
+  leasenote.h
+  leasepanel.cpp
+  leasepanel.h
+  timetolivepanel.cpp
+  timetolivepanel.h
+  timetolivesheet.cpp
+  timetolivesheet.h
+  USES
+  core/base
+  core/values/validation
+  core/store
+  core/edit/writes
+  core/coordination
+  core/connections/session
+  ui/text
+  ui/widgets
+  ui/workspace
+  ui/edit/review
+  ui/coordination/leases
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)

@@ -1,0 +1,34 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  runsheet.cpp
+  runsheet.h
+  templatemenu.cpp
+  templatemenu.h
+  transactionpage.cpp
+  transactionpage.h
+  txneditor.cpp
+  txneditor.h
+  txnform.cpp
+  txnform.h
+  txnrow.cpp
+  txnrow.h
+  txnwords.cpp
+  txnwords.h
+  USES
+  core/base
+  core/values/content
+  core/values/preferences
+  core/values/validation
+  core/store
+  core/edit/transactions
+  core/edit/writes
+  core/commands
+  ui/text
+  ui/widgets
+  ui/workspace
+  ui/edit/values
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)

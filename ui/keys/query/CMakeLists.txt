@@ -1,0 +1,28 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  catalogsample.cpp
+  catalogsample.h
+  completionpopup.cpp
+  completionpopup.h
+  filterfacts.cpp
+  filterfacts.h
+  queryfield.cpp
+  queryfield.h
+  queryline.cpp
+  queryline.h
+  querystar.cpp
+  querystar.h
+  USES
+  core/base
+  core/values/content
+  core/values/preferences
+  core/store
+  core/keys/query
+  core/edit/writes
+  ui/text
+  ui/widgets
+  ui/workspace
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Widgets)

@@ -1,0 +1,29 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  advicepage.cpp
+  advicepage.h
+  encryptionadvice.cpp
+  objectadvice.cpp
+  objectadvice.h
+  objectcheckpage.cpp
+  objectcheckpage.h
+  objectchecktool.cpp
+  objectchecktool.h
+  objectreportview.cpp
+  objectreportview.h
+  USES
+  core/base
+  core/values/preferences
+  core/store
+  core/kubernetes
+  core/connections/session
+  core/commands
+  ui/text
+  ui/widgets
+  ui/workspace
+  ui/edit/values
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)

@@ -1,0 +1,20 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  manualdialog.cpp
+  manualdialog.h
+  manualpage.cpp
+  manualpage.h
+  problemreport.cpp
+  problemreport.h
+  reportdialog.cpp
+  reportdialog.h
+  USES
+  core/base
+  core/models
+  core/connections/session
+  ui/widgets
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)

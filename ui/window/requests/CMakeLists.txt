@@ -1,0 +1,23 @@
+etcdscope_module(
+  OPTIMISATION low
+  SOURCES
+  logfiltermodel.cpp
+  logfiltermodel.h
+  logpanel.cpp
+  logpanel.h
+  operationtext.cpp
+  operationtext.h
+  USES
+  core/base
+  core/text
+  core/client/net
+  core/keys/search
+  core/models
+  core/commands
+  ui/text
+  ui/widgets
+  ui/workspace
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)
