@@ -57,7 +57,7 @@ function(etcdscope_tests name)
   target_link_libraries(test_${name} PRIVATE etcdscope_options etcdscope_testmain etcdscope_qttest Qt6::Core Qt6::Network
                                              ${used} ${TESTS_LIBRARIES})
   # Tests are long functions that run once, and Qt Test itself names the line that fails.
-  target_compile_options(test_${name} PRIVATE "$<$<AND:$<CXX_COMPILER_ID:GNU>,$<NOT:$<CONFIG:Debug>>>:-Og;-g0>")
+  target_compile_options(test_${name} PRIVATE "$<$<NOT:$<CONFIG:Debug>>:-g0;$<$<CXX_COMPILER_ID:GNU>:-Og>>")
   etcdscope_quick_build(test_${name})
   etcdscope_compile_together(test_${name})
 endfunction()

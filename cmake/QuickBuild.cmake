@@ -80,28 +80,57 @@ function(etcdscope_header_set name)
 endfunction()
 # Our own central headers instantiate many templates, which took half of the time of a batch. A change to one of them
 # rebuilds most of the program anyway. tests/layers reads the sources, so it still sees who includes what.
-set(OUR_BASE_HEADERS <deque> <set> <QFile> <QSet> <core/base/async/chained.h> <core/store/keystore.h>)
-set(OUR_CORE_HEADERS ${OUR_BASE_HEADERS} <QJsonArray> <QJsonDocument> <QJsonObject> <core/base/async/onworker.h>
-                     <core/edit/writes/keyspace.h> <core/keys/index/keyindex.h>)
+set(OUR_BASE_HEADERS <deque> <mutex> <set> <span> <QFile> <QRegularExpression> <QSet> <core/base/async/chained.h>
+                     <core/base/async/onworker.h> <core/store/keystore.h>)
+set(OUR_CORE_HEADERS
+    ${OUR_BASE_HEADERS}
+    <QJsonArray>
+    <QJsonDocument>
+    <QJsonObject>
+    <core/edit/writes/keyspace.h>
+    <core/keys/index/keyindex.h>
+    <core/keys/query/query.h>
+    <core/values/content/valuedecoder.h>
+    <core/values/preferences/preferences.h>)
 set(OUR_WIDGETS_HEADERS
     ${OUR_CORE_HEADERS}
     <QCheckBox>
     <QComboBox>
+    <QDialog>
     <QHeaderView>
     <QPlainTextEdit>
+    <QSplitter>
+    <QStyledItemDelegate>
     <QTreeView>
-    <core/values/preferences/preferences.h>
     <core/connections/session/session.h>
+    <ui/text/errortext.h>
+    <ui/text/format.h>
+    <ui/widgets/lists/groupedlist.h>
     <ui/widgets/messagebar.h>
+    <ui/widgets/style/flatstyle.h>
+    <ui/workspace/actionregistry.h>
+    <ui/workspace/itempage.h>
     <ui/workspace/pageframe.h>
+    <ui/workspace/sheets/sheet.h>
     <ui/workspace/workspace.h>)
 set(TEST_HEADERS <QDir> <QProcess> <QRandomGenerator> <QSignalSpy> <QTemporaryDir> <QTest> <tests/support/waiting.h>)
+set(WINDOW_TEST_HEADERS
+    ${TEST_HEADERS}
+    <QFileDialog>
+    <QSettings>
+    <app/window/application.h>
+    <core/edit/writes/openkey.h>
+    <core/edit/writes/stage/stageapply.h>
+    <ui/keys/page/keysworkspace.h>
+    <ui/keys/tree/keytreeview.h>
+    <ui/window/frame/mainwindow.h>
+    <ui/window/frame/sessionview.h>)
 etcdscope_header_set(core_headers HEADERS ${CORE_HEADERS} ${OUR_CORE_HEADERS})
 etcdscope_header_set(widgets_headers HEADERS ${WIDGETS_HEADERS} ${OUR_WIDGETS_HEADERS} LIBRARIES Qt6::Widgets)
 etcdscope_header_set(core_tests_headers HEADERS ${CORE_HEADERS} ${OUR_CORE_HEADERS} ${TEST_HEADERS} LIBRARIES Qt6::Network
                      etcdscope_qttest)
-etcdscope_header_set(widgets_tests_headers HEADERS ${WIDGETS_HEADERS} ${OUR_WIDGETS_HEADERS} ${TEST_HEADERS} LIBRARIES
-                     Qt6::Network Qt6::Widgets etcdscope_qttest)
+etcdscope_header_set(widgets_tests_headers HEADERS ${WIDGETS_HEADERS} ${OUR_WIDGETS_HEADERS} ${WINDOW_TEST_HEADERS}
+                     LIBRARIES Qt6::Network Qt6::Widgets etcdscope_qttest)
 if(ETCDSCOPE_MOSTLY_UNOPTIMISED) # Clang refuses a set that was compiled at another level
   etcdscope_header_set(hot_headers OPTIMISED HEADERS ${CORE_HEADERS} ${OUR_BASE_HEADERS})
 endif()
@@ -147,9 +176,9 @@ endfunction()
 # Compiles the sources of a target some at a time, together with what moc writes for them. Most templates are then
 # instantiated once for the batch. Names in unnamed namespaces have to be unique in the target.
 function(etcdscope_compile_together target)
-  set(batchSize 36)
+  set(batchSize 48)
   if(target MATCHES "^test_") # their files are longer
-    set(batchSize 18)
+    set(batchSize 24)
   endif()
   set_target_properties(${target} PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY} UNITY_BUILD_BATCH_SIZE ${batchSize})
   if(WIN32)

@@ -17,7 +17,7 @@ BUDGET = 180
 UNLISTED_COST = (2, 1)  # a test that is not measured yet is new, and so is selected anyway
 LINK_SECONDS = 1.5
 COMPILE_SECONDS_PER_CLASS = 0.7
-CLASSES_PER_BATCH = 18  # see etcdscope_compile_together()
+CLASSES_PER_BATCH = 24  # see etcdscope_compile_together()
 SANITIZED_BUILD_SECONDS = 10  # those executables compile the changed module once more
 LEAST_SIMILARITY = 0.25  # of the best test's; below it, tests share only words that many files have
 

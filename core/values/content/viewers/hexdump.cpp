@@ -9,12 +9,12 @@ namespace etcdscope {
 
 namespace {
 
-constexpr char16_t digits[] = u"0123456789abcdef";
+constexpr char16_t hexDigits[] = u"0123456789abcdef";
 
 void appendByte(QString &text, uchar byte)
 {
-    text += QChar(digits[byte >> 4]);
-    text += QChar(digits[byte & 0xf]);
+    text += QChar(hexDigits[byte >> 4]);
+    text += QChar(hexDigits[byte & 0xf]);
 }
 
 } // namespace
