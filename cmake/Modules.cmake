@@ -39,11 +39,12 @@ endfunction()
 
 # Adds the folders that match one of the patterns and have a CMakeLists.txt.
 function(etcdscope_add_folders)
-  list(TRANSFORM ARGN APPEND /CMakeLists.txt OUTPUT_VARIABLE patterns)
-  file(GLOB files CONFIGURE_DEPENDS ${patterns})
-  foreach(file ${files})
-    cmake_path(GET file PARENT_PATH folder)
-    add_subdirectory("${folder}")
+  foreach(pattern ${ARGN})
+    file(GLOB files CONFIGURE_DEPENDS ${pattern}/CMakeLists.txt)
+    foreach(file ${files})
+      cmake_path(GET file PARENT_PATH folder)
+      add_subdirectory("${folder}")
+    endforeach()
   endforeach()
 endfunction()
 
@@ -62,9 +63,22 @@ function(etcdscope_tests name)
   etcdscope_compile_together(test_${name})
 endfunction()
 
+# etcdscope_window_tests(name [shared source ...])
+#
+# Like etcdscope_tests(), with the whole program linked in. The tests find the program itself at ETCDSCOPE_PROGRAM.
+function(etcdscope_window_tests name)
+  get_property(optimised GLOBAL PROPERTY ETCDSCOPE_OPTIMISED_MODULES)
+  etcdscope_tests(${name} SOURCES ${ARGN} LIBRARIES ${optimised} etcdscope_app etcdscope_keysaccess etcdscope_testdoubles
+                                                    etcdscope_testsupport etcdscope_proto Qt6::Widgets)
+  target_compile_definitions(test_${name} PRIVATE ETCDSCOPE_PROGRAM="$<TARGET_FILE:etcdscope>"
+                                                  ETCDSCOPE_VERSION="${PROJECT_VERSION}")
+  add_dependencies(test_${name} etcdscope)
+endfunction()
+
 # etcdscope_test_classes(executable CLASSES name ... LABELS ... [TIMEOUT s] [PARTS n])
 #
-# Adds tst_<name>.cpp to test_<executable>, and a ctest entry of its own for each. Exit code 77 counts as skipped.
+# Adds tst_<name>.cpp to test_<executable>, and a ctest entry of its own for each. A name may begin with a subfolder.
+# Exit code 77 counts as skipped.
 # With PARTS, the functions of a long class are divided among the entries tst_<name>_1 to tst_<name>_<n>.
 function(etcdscope_test_classes executable)
   cmake_parse_arguments(TEST "" "TIMEOUT;PARTS" "CLASSES;LABELS" ${ARGN})
@@ -77,13 +91,15 @@ function(etcdscope_test_classes executable)
   if(ETCDSCOPE_SANITIZE)
     math(EXPR TEST_TIMEOUT "${TEST_TIMEOUT} * 10")
   endif()
-  foreach(class ${TEST_CLASSES})
-    target_sources(test_${executable} PRIVATE tst_${class}.cpp)
+  foreach(path ${TEST_CLASSES})
+    cmake_path(GET path FILENAME class)
+    cmake_path(REPLACE_FILENAME path tst_${class}.cpp)
+    target_sources(test_${executable} PRIVATE ${path})
     set(entries)
     if(TEST_PARTS)
       foreach(part RANGE 1 ${TEST_PARTS})
         list(APPEND entries tst_${class}_${part})
-        add_test(NAME tst_${class}_${part} COMMAND "${CMAKE_SOURCE_DIR}/tests/schedule/part" ${part} ${TEST_PARTS}
+        add_test(NAME tst_${class}_${part} COMMAND "${CMAKE_SOURCE_DIR}/tests/runner/schedule/part" ${part} ${TEST_PARTS}
                                                    $<TARGET_FILE:test_${executable}> tst_${class})
       endforeach()
     else()

@@ -79,7 +79,7 @@ function(etcdscope_header_set name)
   endif()
 endfunction()
 # Our own central headers instantiate many templates, which took half of the time of a batch. A change to one of them
-# rebuilds most of the program anyway. tests/layers reads the sources, so it still sees who includes what.
+# rebuilds most of the program anyway. tests/checks/layers reads the sources, so it still sees who includes what.
 set(OUR_BASE_HEADERS <deque> <mutex> <set> <span> <QFile> <QRegularExpression> <QSet> <core/base/async/chained.h>
                      <core/base/async/onworker.h> <core/store/keystore.h>)
 set(OUR_CORE_HEADERS

@@ -51,4 +51,4 @@ jobs:
         with:
           name: windows-tests
           path: build/windows-tests
-      - run: python tests/windows/native run build/windows-tests
+      - run: python tests/packages/windows/native run build/windows-tests

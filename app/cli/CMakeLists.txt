@@ -1,4 +1,4 @@
-# The subcommands. tests/layers keeps them free of QtGui.
+# The subcommands. tests/checks/layers keeps them free of QtGui.
 etcdscope_module(
   OPTIMISATION low
   SOURCES

@@ -15,7 +15,7 @@
 #include "core/values/content/secrets/secretrules.h"
 #include "core/values/content/valuetext.h"
 #include "tests/bench/benchkeys.h"
-#include "tests/unit/snapshot/boltfile.h"
+#include "tests/unit/client/snapshot/boltfile.h"
 
 #include <QByteArrayList>
 #include <QCoreApplication>

@@ -9,7 +9,7 @@
 #include "core/store/lockrecipe.h"
 #include "tests/bench/benchsupport.h"
 #include "tests/support/seeds.h"
-#include "tests/ui/window/targetfixture.h"
+#include "tests/support/window/targetfixture.h"
 #include "ui/keys/editor/external/editorcommand.h"
 #include "ui/keys/page/parts/keynavigator.h"
 

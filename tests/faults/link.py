@@ -6,7 +6,7 @@ from pathlib import Path
 
 from processes import SetupError, start
 
-PROGRAM = Path(__file__).resolve().parents[1] / "slowlink/slowlink.py"
+PROGRAM = Path(__file__).resolve().parents[1] / "integration/slowlink/slowlink.py"
 LINKS = {"A": (150, 20), "B": (300, 2)}  # round trip in milliseconds, and Mbit/s
 
 

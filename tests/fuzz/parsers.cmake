@@ -99,10 +99,10 @@ foreach(
   fuzz/tst_mutatedwal
   fuzz/tst_sanitizers
   unit/edit/tst_txnparser
-  unit/kubernetes/tst_storedobject
-  unit/snapshot/tst_hostilesnapshots
-  unit/values/tst_hostilevalues
-  unit/values/tst_jsonscanner)
+  unit/values/kubernetes/tst_storedobject
+  unit/client/snapshot/tst_hostilesnapshots
+  unit/values/content/tst_hostilevalues
+  unit/values/content/tst_jsonscanner)
   set(source "${CMAKE_SOURCE_DIR}/tests/${class}.cpp")
   target_sources(test_sanitized PRIVATE "${source}")
   set_source_files_properties("${source}" PROPERTIES UNITY_GROUP tests)
@@ -116,7 +116,7 @@ endforeach()
 
 set_target_properties(test_sanitized PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY} UNITY_BUILD_MODE GROUP
                                                 AUTOMOC_EXECUTABLE "${CMAKE_BINARY_DIR}/moc")
-configure_file(../unit/values/places.h.in places.h)
+configure_file(../unit/values/content/places.h.in places.h)
 target_include_directories(test_sanitized PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
 target_include_directories(test_sanitized SYSTEM PRIVATE "${TOMLPLUSPLUS_INCLUDE_DIR}" "${BOOST_JSON_INCLUDE_DIR}")
 target_precompile_headers(test_sanitized PRIVATE ${CORE_HEADERS} <QDataStream> <QFile> <QJsonDocument> <QJsonObject>)

@@ -55,7 +55,7 @@ private slots:
 
     void ourOwnFile()
     {
-        QFile file(QStringLiteral(ETCDSCOPE_SOURCE_FOLDER "/tests/stored/1e44c42/profiles.json"));
+        QFile file(QStringLiteral(ETCDSCOPE_SOURCE_FOLDER "/tests/data/formats/1e44c42/profiles.json"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         parseMutations(QJsonDocument::fromJson(file.readAll()).toJson(QJsonDocument::Compact),
                        [](const QByteArray &bytes) { return bool(ProfileDocument::fromBytes(bytes)); });

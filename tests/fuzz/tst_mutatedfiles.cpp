@@ -37,7 +37,7 @@ class TestMutatedFiles : public QObject
 
     static QByteArray releasedFile(const QString &name)
     {
-        return bytesIn(QStringLiteral(ETCDSCOPE_SOURCE_FOLDER "/tests/stored/1e44c42/") + name);
+        return bytesIn(QStringLiteral(ETCDSCOPE_SOURCE_FOLDER "/tests/data/formats/1e44c42/") + name);
     }
 
     static void replaceFile(const QString &path, const QByteArray &bytes)

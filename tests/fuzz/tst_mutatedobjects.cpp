@@ -3,7 +3,7 @@
 #include "core/values/content/kubernetesobject.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/testclass.h"
-#include "tests/unit/values/kubernetessamples.h"
+#include "tests/unit/values/content/kubernetessamples.h"
 
 #include <QByteArray>
 #include <QCoreApplication>

@@ -5,7 +5,7 @@
 #include "tests/fuzz/mutations.h"
 #include "tests/support/opensslfolder.h"
 #include "tests/support/testclass.h"
-#include "tests/unit/snapshot/archivefile.h"
+#include "tests/unit/client/snapshot/archivefile.h"
 
 #include <QTest>
 

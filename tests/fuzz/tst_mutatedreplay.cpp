@@ -2,8 +2,8 @@
 #include "tests/fuzz/mutations.h"
 #include "tests/support/madelog.h"
 #include "tests/support/testclass.h"
-#include "tests/unit/datadir/madereplay.h"
-#include "tests/unit/datadir/replayedtext.h"
+#include "tests/unit/analysis/datadir/madereplay.h"
+#include "tests/unit/analysis/datadir/replayedtext.h"
 
 #include <QTest>
 

@@ -4,7 +4,7 @@
 #include "core/client/v2/v2maintenance.h"
 #include "core/client/v2/v2members.h"
 #include "tests/support/etcdcluster.h"
-#include "tests/unit/v2/v2testing.h"
+#include "tests/unit/client/v2/v2testing.h"
 
 #include <QCoreApplication>
 

@@ -3,7 +3,7 @@
 // The keys of the v2 API on a real etcd: every parameter, every error it can be brought to, and its traps.
 #include "core/client/v2/serverapi.h"
 #include "tests/support/etcdserver.h"
-#include "tests/unit/v2/v2testing.h"
+#include "tests/unit/client/v2/v2testing.h"
 
 #include <QCoreApplication>
 

@@ -10,7 +10,7 @@
 #include "tests/support/etcdcluster.h"
 #include "tests/support/tcprelay.h"
 #include "tests/support/tlscertificates.h"
-#include "tests/unit/v2/v2testing.h"
+#include "tests/unit/client/v2/v2testing.h"
 
 #include <QCoreApplication>
 #include <QNetworkAccessManager>

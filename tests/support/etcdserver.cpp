@@ -47,7 +47,8 @@ const QString folderPrefix = QStringLiteral("etcdscope-test-");
 QString place()
 {
 #ifdef Q_OS_WIN
-    return qEnvironmentVariable("ETCDSCOPE_SERVER_DATA", QDir::tempPath()); // see tests/windows/units
+    return qEnvironmentVariable("ETCDSCOPE_SERVER_DATA",
+                                QDir::tempPath()); // see tests/packages/windows/units
 #else
     const QString memory = QStringLiteral("/dev/shm");
     const QStorageInfo storage(memory);

@@ -33,7 +33,7 @@ public:
         : m_name(QStringLiteral("etcd-") + version)
     {
 #ifdef Q_OS_WIN
-        // There is no xz, so tests/windows/units has unpacked them.
+        // There is no xz, so tests/packages/windows/units has unpacked them.
         const QDir unpacked(qEnvironmentVariable("ETCDSCOPE_UNPACKED_SERVERS"));
         for (QDirIterator all(unpacked.filePath(m_name), QDir::Files, QDirIterator::Subdirectories);
              all.hasNext();) {

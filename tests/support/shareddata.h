@@ -7,8 +7,8 @@
 
 namespace etcdscope {
 
-/// The reason with which a test skips itself when sharedPath() is empty. tests/verdict/allowed-skips has it
-/// too.
+/// The reason with which a test skips itself when sharedPath() is empty. tests/runner/verdict/allowed-skips
+/// has it too.
 inline constexpr char noSharedData[] = "needs the data sets in ETCDSCOPE_SHARED";
 
 /// Returns the path of a file or folder in tests/data, such as "kubernetes/objects". A missing one ends the

@@ -37,7 +37,8 @@ template<class TestClass, class Application> int runTestClass(int argc, char **a
 
 } // namespace etcdscope
 
-/// For a test function that cannot run on Windows. tests/windows/allowed-skips has to name the reason.
+/// For a test function that cannot run on Windows. tests/packages/windows/allowed-skips has to name the
+/// reason.
 #ifdef Q_OS_WIN
 #define ETCDSCOPE_SKIP_ON_WINDOWS(reason) QSKIP(reason)
 #else

@@ -13,7 +13,8 @@ namespace etcdscope {
 /// bound, because a busy machine breaks it. If $ETCDSCOPE_TIMING names a file, this appends a JSON line to
 /// it; otherwise it does nothing. The name of the current row of data is added to `figure`.
 ///
-/// Call it in the test function itself: tests/timing/run looks for the calls, and runs those functions.
+/// Call it in the test function itself: tests/checks/timing/run looks for the calls, and runs those
+/// functions.
 template<class Number> void reportTime(const char *figure, Number milliseconds, int bound)
 {
     QFile file(qEnvironmentVariable("ETCDSCOPE_TIMING"));

@@ -20,7 +20,7 @@ inline thread_local std::function<QByteArray()> *describeLastLook = nullptr;
 namespace QTest {
 
 /// Waits as qWaitFor() does, and writes a line to the test's log if the time runs out.
-/// tests/verdict/failures.py reads that line, because only a test that failed in this way may be tried again.
+/// tests/runner/verdict/failures.py reads that line, because only a test that failed in this way may be tried again.
 template<class Predicate, class... Timeout>
 [[nodiscard]] bool waitAndLogTimeout(Predicate predicate, Timeout... timeout)
 {

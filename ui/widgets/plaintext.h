@@ -10,7 +10,7 @@ namespace etcdscope {
 
 // Qt treats a text that looks like HTML as HTML, and loads the files that it refers to. Keys, values, names
 // and server messages come from others: a key named `<img src="file:///dev/zero">` would fill the memory.
-// These functions always show plain text. tests/layers forbids the calls that do not.
+// These functions always show plain text. tests/checks/layers forbids the calls that do not.
 
 /// Use this for every tooltip whose text is not a constant.
 [[nodiscard]] QString plainToolTip(const QString &text);

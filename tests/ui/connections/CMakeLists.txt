@@ -1,26 +1,17 @@
-etcdscope_tests(
+# The tunnels are tried with a real sshd, and with a kubectl of the tests.
+etcdscope_window_tests(ui_connections)
+target_compile_definitions(test_ui_connections PRIVATE ETCDSCOPE_KUBECTL_FOLDER="${CMAKE_CURRENT_SOURCE_DIR}/tunnel")
+etcdscope_test_classes(
   ui_connections
-  USES
-  core/base
-  core/text
-  core/client/net
-  core/client/rpc
-  core/store
-  core/keys/feed
-  core/keys/index
-  core/keys/search
-  core/edit/writes
-  core/connections/profiles
-  core/connections/session
-  core/commands
-  ui/widgets
-  ui/workspace
-  ui/keys/page
-  ui/connections
-  ui/window/frame
-  testsupport
-  LIBRARIES
-  Qt6::Network
-  Qt6::Widgets)
-etcdscope_test_classes(ui_connections CLASSES connectionsecrets connectionspage pasting profileform LABELS ui)
-etcdscope_test_classes(ui_connections CLASSES certificatefiles openprofile LABELS ui integration)
+  CLASSES tunnel/kubectltunnel tunnel/remotefiles tunnel/sshquestions tunnel/sshtunnel tunnel/tokenlogin
+          tunnel/unixsockets
+  LABELS integration)
+etcdscope_test_classes(
+  ui_connections
+  CLASSES connectionsecrets connectionspage pasting profileform startpage tunnel/foreignconnections tunnel/tunnelform
+  LABELS ui)
+etcdscope_test_classes(
+  ui_connections
+  CLASSES certificatefiles clusteridentity connectingpage endpointswindow healthchecks nosecrets openprofile startlist
+          tabconnections
+  LABELS ui integration)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "tests/ui/window/viewaudit.h"
+#include "tests/support/window/viewaudit.h"
 #include "ui/text/keytext.h"
 #include "ui/widgets/lists/columnpolicy.h"
 #include "ui/widgets/lists/groupedlist.h"

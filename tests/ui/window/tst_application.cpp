@@ -6,8 +6,8 @@
 #include "tests/support/fulldisk.h"
 #include "tests/support/idle.h"
 #include "tests/support/testclass.h"
-#include "tests/ui/window/programrun.h"
-#include "tests/ui/window/windowsupport.h"
+#include "tests/support/window/programrun.h"
+#include "tests/support/window/windowsupport.h"
 #include "ui/window/frame/sessionview.h"
 #include "ui/window/frame/startpage.h"
 

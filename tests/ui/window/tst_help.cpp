@@ -2,8 +2,8 @@
 #include "app/common/language.h"
 #include "core/connections/session/session.h"
 #include "tests/support/etcdserver.h"
-#include "tests/ui/window/programrun.h"
-#include "tests/ui/window/windowsupport.h"
+#include "tests/support/window/programrun.h"
+#include "tests/support/window/windowsupport.h"
 #include "ui/window/frame/sessionview.h"
 
 #include <QClipboard>

@@ -2,7 +2,7 @@
 #include "tests/support/askedquestion.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
-#include "tests/ui/window/transferfixture.h"
+#include "tests/support/window/transferfixture.h"
 #include "ui/cluster/access/accessworkspace.h"
 #include "ui/cluster/page/clusterworkspace.h"
 #include "ui/coordination/leases/leasesworkspace.h"

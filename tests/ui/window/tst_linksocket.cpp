@@ -8,7 +8,7 @@
 #include "tests/support/otherclient.h"
 #include "tests/support/processsignals.h"
 #include "tests/support/testclass.h"
-#include "tests/ui/window/programrun.h"
+#include "tests/support/window/programrun.h"
 #include "ui/keys/page/keysworkspace.h"
 #include "ui/window/frame/sessionview.h"
 

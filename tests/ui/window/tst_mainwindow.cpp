@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/shortcutconflicts.h"
 #include "tests/support/testclass.h"
-#include "tests/ui/window/windowsupport.h"
+#include "tests/support/window/windowsupport.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/window/frame/commandpalette.h"
 #include "ui/window/frame/mainwindow.h"

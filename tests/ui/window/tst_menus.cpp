@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/common/language.h"
 #include "tests/support/testclass.h"
-#include "tests/ui/window/changesfixture.h"
-#include "tests/ui/window/programrun.h"
+#include "tests/support/window/changesfixture.h"
+#include "tests/support/window/programrun.h"
 #include "ui/analysis/usage/usageworkspace.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/widgets/editor/editoroptions.h"

@@ -4,7 +4,7 @@
 #include "core/playground/playgroundmember.h"
 #include "core/values/preferences/preferences.h"
 #include "tests/support/etcdserver.h"
-#include "tests/ui/window/programrun.h"
+#include "tests/support/window/programrun.h"
 #include "ui/window/frame/sessionview.h"
 
 #include <QApplication>

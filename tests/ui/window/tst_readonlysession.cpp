@@ -3,7 +3,7 @@
 #include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
-#include "tests/ui/window/windowsupport.h"
+#include "tests/support/window/windowsupport.h"
 #include "ui/coordination/locks/locksworkspace.h"
 #include "ui/keys/page/keysworkspace.h"
 #include "ui/keys/tree/keytreeview.h"

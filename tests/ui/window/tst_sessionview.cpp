@@ -2,7 +2,7 @@
 #include "core/models/operationlogmodel.h"
 #include "tests/support/shortcutconflicts.h"
 #include "tests/support/testclass.h"
-#include "tests/ui/window/windowsupport.h"
+#include "tests/support/window/windowsupport.h"
 #include "ui/widgets/lists/emptyview.h"
 #include "ui/widgets/statusdot.h"
 #include "ui/widgets/style/glyphs.h"

@@ -2,7 +2,7 @@
 #include "core/connections/session/session.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/testproxy.h"
-#include "tests/ui/window/programrun.h"
+#include "tests/support/window/programrun.h"
 #include "ui/keys/editor/external/editorcommand.h"
 #include "ui/transfer/namespace/manifestsavebar.h"
 #include "ui/widgets/style/palette.h"

@@ -6,7 +6,7 @@
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/testclass.h"
-#include "tests/ui/window/windowsupport.h"
+#include "tests/support/window/windowsupport.h"
 #include "ui/keys/page/keysworkspace.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/window/frame/mainwindow.h"

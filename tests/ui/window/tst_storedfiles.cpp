@@ -17,7 +17,7 @@
 #include "tests/support/keysaccess.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/shareddata.h"
-#include "tests/ui/window/programrun.h"
+#include "tests/support/window/programrun.h"
 #include "ui/keys/page/keysworkspace.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/window/frame/sessionview.h"
@@ -33,16 +33,16 @@
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
 
-/// Opens what each release has stored. The files in tests/stored never change: a new version of a format adds
-/// a folder. Those of the first release were put together from its sources; what its build wrote is among the
-/// shared data sets.
+/// Opens what each release has stored. The files in tests/data/formats never change: a new version of a
+/// format adds a folder. Those of the first release were put together from its sources; what its build wrote
+/// is among the shared data sets.
 class TestStoredFiles : public QObject
 {
     Q_OBJECT
 
     static QString storedPath(const QString &name)
     {
-        return QFileInfo(QStringLiteral(__FILE__)).path() + u"/../../stored/"_s + name;
+        return QFileInfo(QStringLiteral(__FILE__)).path() + u"/../../data/formats/"_s + name;
     }
     static QByteArray bytesOf(const QString &path)
     {

@@ -11,7 +11,7 @@
 #include "tests/support/keysaccess.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/putonstage.h"
-#include "tests/ui/window/programrun.h"
+#include "tests/support/window/programrun.h"
 #include "ui/keys/page/keysworkspace.h"
 #include "ui/window/frame/connectingpage.h"
 #include "ui/window/frame/sessionview.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Judges keys for tests/apps/agreement.py. Each line of the input is a JSON object: "keys" has the stored
-// keys with their values, and "changes" has new values, or null for a deleted key. Each line of the output
-// has the "apps", their "stored" problems, the "new" problems of the changes, and what the "general"
-// validator adds.
+// Judges keys for tests/integration/apps/agreement.py. Each line of the input is a JSON object: "keys" has
+// the stored keys with their values, and "changes" has new values, or null for a deleted key. Each line of
+// the output has the "apps", their "stored" problems, the "new" problems of the changes, and what the
+// "general" validator adds.
 #include "core/apps/definitions/appchanges.h"
 #include "core/apps/definitions/apprecognition.h"
 #include "core/apps/definitions/definitionfiles.h"

@@ -11,7 +11,8 @@ using namespace etcdscope;
 using namespace etcdscope::appdumps;
 using namespace Qt::StringLiterals;
 
-/// The built-in definitions on dumps of their apps. tests/apps/agreement.py asks the real programs.
+/// The built-in definitions on dumps of their apps. tests/integration/apps/agreement.py asks the real
+/// programs.
 class TestBuiltInApps : public QObject
 {
     Q_OBJECT

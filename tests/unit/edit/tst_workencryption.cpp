@@ -104,7 +104,7 @@ private slots:
             QTest::newRow(release) << bytesOf(WorkKeeper::filesIn(folder, u"*.work"_s).value(0))
                                    << QByteArray();
         }
-        const QString stored = dataPath(u"../stored/af243ec"_s) + u'/';
+        const QString stored = dataPath(u"formats/af243ec"_s) + u'/';
         QTest::newRow("edits") << bytesOf(stored + u"edits.work"_s) << QByteArray();
         QTest::newRow("log 1") << bytesOf(stored + u"crashed.work"_s)
                                << bytesOf(stored + u"crashed.work.wal"_s);
@@ -136,7 +136,7 @@ private slots:
 
     void theEncryptedFilesOfRelease110Open()
     {
-        const QString stored = dataPath(u"../stored/1.1.0/encrypted.work"_s);
+        const QString stored = dataPath(u"formats/1.1.0/encrypted.work"_s);
         put(path(), bytesOf(stored));
         put(path() + u".wal"_s, bytesOf(stored + u".wal"_s));
         const auto key = WorkKey::fromText(QString::fromUtf8(bytesOf(stored + u".key"_s)));

@@ -1,4 +1,6 @@
-etcdscope_tests(keys SOURCES keyindextesting.h USES core/base core/store core/keys/feed core/keys/index core/keys/search testdoubles)
+etcdscope_tests(keys SOURCES keyindextesting.h USES core/keys/feed core/keys/query core/edit/replace core/history/watch
+                                                    core/apps/tables testdoubles)
+etcdscope_test_classes(keys CLASSES filters objectfacts protobufqueries querymatcher queryparser unreadvalues LABELS unit)
 etcdscope_test_classes(
   keys
   CLASSES

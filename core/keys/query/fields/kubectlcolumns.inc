@@ -5,7 +5,7 @@
 // The headings and their meaning are those of Kubernetes 1.34, and are facts about its output. To add a kind,
 // look at what `kubectl get` prints for it. A column whose cells would differ is left out, such as the Targets of
 // a HorizontalPodAutoscaler. A Pod also has Node of `-o wide`, and Owner, which kubectl lacks.
-// tests/kubernetes/tst_apiserver.cpp compares the cells with those of a real API server.
+// tests/integration/kubernetes/tst_apiserver.cpp compares the cells with those of a real API server.
 //
 // In the argument of `text`, {a.b} is a field, and {a|b} the first of them that is set.
 // clang-format off

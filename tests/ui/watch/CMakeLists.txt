@@ -1,0 +1,2 @@
+etcdscope_window_tests(ui_watch)
+etcdscope_test_classes(ui_watch CLASSES savedwatches watchwindow LABELS ui integration)

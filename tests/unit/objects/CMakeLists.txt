@@ -1,5 +1,0 @@
-etcdscope_tests(objects USES core/base core/text core/values/kubernetes core/values/content core/values/preferences core/store core/keys/feed core/keys/index core/keys/search core/keys/query core/edit/writes core/transfer core/kubernetes core/client/net core/connections/profiles core/client/snapshot core/analysis/datadir core/connections/session testsupport)
-etcdscope_test_classes(objects CLASSES encryptedvalues encryptionkeys LABELS unit)
-etcdscope_test_classes(objects CLASSES objectcheck LABELS integration)
-etcdscope_test_classes(objects CLASSES kubectlcolumns secretwork LABELS unit)
-etcdscope_test_classes(objects CLASSES manifest planadvice LABELS unit)
