@@ -57,8 +57,13 @@ QByteArray workInFlight()
         return "a worker";
     const QThread *const thread = QThread::currentThread();
     const std::scoped_lock lock(liveObjects->mutex);
+    // A window has thousands of other objects, which need to be looked at only once.
+    liveObjects->all.removeIf([thread](const QObject *object) {
+        return object->thread() == thread && !qobject_cast<const QTimer *>(object) &&
+               !qobject_cast<const QNetworkReply *>(object);
+    });
     for (const QObject *const object : std::as_const(liveObjects->all)) {
-        if (object->isWidgetType() || object->thread() != thread)
+        if (object->thread() != thread)
             continue;
         if (const auto *const timer = qobject_cast<const QTimer *>(object)) {
             if (timer->isActive() && timer->interval() <= (timer->isSingleShot() ? longestPause : 0))

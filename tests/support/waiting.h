@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QDeadlineTimer>
+#include <QElapsedTimer>
 #include <QScopedValueRollback>
 #include <QTest>
 
+#include <algorithm>
 #include <functional>
-#include <utility>
 
 namespace etcdscope::detail {
 
@@ -20,14 +22,26 @@ inline thread_local std::function<QByteArray()> *describeLastLook = nullptr;
 namespace QTest {
 
 /// Waits as qWaitFor() does, and writes a line to the test's log if the time runs out.
-/// tests/runner/verdict/failures.py reads that line, because only a test that failed in this way may be tried again.
+/// tests/runner/verdict/failures.py reads that line, because only a test that failed in this way may be tried
+/// again. A slow condition is tested less often, or it would starve the event loop that it waits for.
 template<class Predicate, class... Timeout>
 [[nodiscard]] bool waitAndLogTimeout(Predicate predicate, Timeout... timeout)
 {
     const QScopedValueRollback waiting(etcdscope::detail::isWaiting, true);
     std::function<QByteArray()> describe;
     const QScopedValueRollback lastLook(etcdscope::detail::describeLastLook, &describe);
-    if (qWaitFor(std::move(predicate), timeout...))
+    QDeadlineTimer pause;
+    const auto lookUnlessPausing = [&predicate, &pause] {
+        if (!pause.hasExpired())
+            return false;
+        QElapsedTimer look;
+        look.start();
+        if (predicate())
+            return true;
+        pause.setRemainingTime(std::min<qint64>(4 * look.elapsed(), 300));
+        return false;
+    };
+    if (qWaitFor(lookUnlessPausing, timeout...) || predicate())
         return true;
     if (describe)
         qInfo("%s", describe().constData());

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "tests/support/claim.h"
+#include "tests/support/window/visiblepart.h"
 #include "tests/support/window/windowsupport.h"
 #include "ui/widgets/lists/groupedlist.h"
 #include "ui/window/frame/mainwindow.h"
@@ -21,8 +22,8 @@
 #include <QWidget>
 
 #include <algorithm>
-#include <array>
 #include <functional>
+#include <initializer_list>
 #include <vector>
 
 namespace etcdscope {
@@ -72,26 +73,12 @@ public:
     /// The visible part with this name. For a field of a closed form in Transfer, it opens that form first.
     template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
     {
-        for (const auto &[page, form, opener] : {std::array{"copy", "fromSidePanel", "fromSide"},
-                                                 {"copy", "toSidePanel", "toSide"},
-                                                 {"copy", "copyOptionsPanel", "copyOptions"},
-                                                 {"differences", "leftSidePanel", "leftSide"},
-                                                 {"differences", "rightSidePanel", "rightSide"},
-                                                 {"differences", "ignoreRulesPanel", "ignoreRules"}}) {
-            const QWidget *const shown = visible<QWidget>(page);
-            const auto *const fields = shown ? shown->findChild<QWidget *>(QLatin1String(form)) : nullptr;
-            if (fields && fields->isHidden() && fields->findChild<T *>(QLatin1String(name))) {
-                if (auto *const button = visible<QAbstractButton>(opener))
-                    button->click();
-            }
-        }
+        openFormWith(name, T::staticMetaObject);
         return visible<T>(name);
     }
     template<class T> [[nodiscard]] T *visible(const char *name) const
     {
-        const QList<T *> all = window.findChildren<T *>(QLatin1String(name));
-        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
-        return found == all.end() ? nullptr : *found;
+        return visiblePart<T>(window, name);
     }
 
     // These are claims, which wait by themselves.
@@ -235,6 +222,25 @@ public:
     }
 
 private:
+    void openFormWith(const char *field, const QMetaObject &type) const
+    {
+        const auto openIn = [&](const char *page, std::initializer_list<const char *> forms) {
+            const QWidget *const shown = visible<QWidget>(page);
+            for (const char *const form : forms) {
+                const auto *const fields =
+                    shown ? shown->findChild<QWidget *>(QLatin1String(form) + QLatin1String("Panel"))
+                          : nullptr;
+                if (!fields || !fields->isHidden())
+                    continue;
+                const QList<QWidget *> named = fields->findChildren<QWidget *>(QLatin1String(field));
+                auto *const opener = visible<QAbstractButton>(form);
+                if (opener && std::ranges::any_of(named, [&type](QWidget *one) { return type.cast(one); }))
+                    opener->click();
+            }
+        };
+        openIn("copy", {"fromSide", "toSide", "copyOptions"});
+        openIn("differences", {"leftSide", "rightSide", "ignoreRules"});
+    }
     /// The texts of a part and of its labels. Null if it is not visible.
     [[nodiscard]] QByteArray textsOf(const QByteArray &name) const
     {

@@ -8,6 +8,7 @@
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/window/programrun.h"
+#include "tests/support/window/visiblepart.h"
 #include "ui/keys/page/commands/keycommandactions.h"
 #include "ui/keys/page/keyspaceview.h"
 #include "ui/keys/page/keysworkspace.h"
@@ -72,9 +73,7 @@ protected:
 
     template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
     {
-        const QList<T *> all = window().findChildren<T *>(QLatin1String(name));
-        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
-        return found == all.end() ? nullptr : *found;
+        return visiblePart<T>(window(), name);
     }
     /// The text of the visible part with this name; empty if there is none.
     [[nodiscard]] QString textOf(const char *name) const

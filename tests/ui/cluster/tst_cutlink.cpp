@@ -3,6 +3,7 @@
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/window/programrun.h"
+#include "tests/support/window/visiblepart.h"
 #include "ui/cluster/page/clusterworkspace.h"
 #include "ui/cluster/page/members/clustermapview.h"
 #include "ui/text/cluster/membertext.h"
@@ -33,9 +34,7 @@ class TestCutLink : public QObject
 
     template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
     {
-        const QList<T *> all = m_run->window->findChildren<T *>(QLatin1String(name));
-        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
-        return found == all.end() ? nullptr : *found;
+        return visiblePart<T>(*m_run->window, name);
     }
     [[nodiscard]] SessionView &view() const { return *m_run->window->currentSession(); }
     [[nodiscard]] ClusterMapView *map() const { return part<ClusterMapView>("clusterMap"); }

@@ -11,6 +11,7 @@
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/support/window/programrun.h"
+#include "tests/support/window/visiblepart.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/window/frame/sessionview.h"
 #include "ui/workspace/workspace.h"
@@ -48,9 +49,7 @@ class TestStartList : public QObject
 
     template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
     {
-        const QList<T *> all = m_run->window->findChildren<T *>(QLatin1String(name));
-        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
-        return found == all.end() ? nullptr : *found;
+        return visiblePart<T>(*m_run->window, name);
     }
 
     /// The window has no tab yet while the file of the command line is read.

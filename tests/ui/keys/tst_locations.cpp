@@ -7,6 +7,7 @@
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/window/programrun.h"
+#include "tests/support/window/visiblepart.h"
 #include "ui/keys/browser/keybrowser.h"
 #include "ui/keys/browser/search/searchbar.h"
 #include "ui/keys/editor/keytabbar.h"
@@ -55,9 +56,7 @@ class TestLocations : public QObject
     }
     template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
     {
-        const QList<T *> all = window().findChildren<T *>(QLatin1String(name));
-        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
-        return found == all.end() ? nullptr : *found;
+        return visiblePart<T>(window(), name);
     }
     /// The key or folder in the panel, if commands act on it too.
     [[nodiscard]] QByteArray shown() const

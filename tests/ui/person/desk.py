@@ -52,7 +52,8 @@ def wait_until(holds, what):
             return found
         if time.monotonic() - began > 60:
             raise WaitRanOut(what() if callable(what) else what)
-        time.sleep(max(0.03, time.monotonic() - looked))  # others need the processor too
+        # A look costs the program and the bus more time than it costs this process.
+        time.sleep(min(max(0.05, 3 * (time.monotonic() - looked)), 1))
 
 
 class Desk:

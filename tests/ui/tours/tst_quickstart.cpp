@@ -4,6 +4,7 @@
 #include "core/models/operationlogmodel.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/window/programrun.h"
+#include "tests/support/window/visiblepart.h"
 #include "tests/support/window/windowsupport.h"
 #include "ui/keys/browser/search/conditionsearch.h"
 #include "ui/keys/page/keyspaceview.h"
@@ -223,9 +224,7 @@ private:
 
     template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
     {
-        const QList<T *> all = m_run->window->findChildren<T *>(QLatin1String(name));
-        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
-        return found == all.end() ? nullptr : *found;
+        return visiblePart<T>(*m_run->window, name);
     }
     [[nodiscard]] bool click(const char *name) const
     {

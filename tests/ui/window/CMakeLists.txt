@@ -1,6 +1,4 @@
 etcdscope_window_tests(ui_window)
-target_compile_definitions(test_ui_window PRIVATE ETCDSCOPE_MEASURE="$<TARGET_FILE:etcdscope-measure>")
-add_dependencies(test_ui_window etcdscope-measure)
 etcdscope_test_classes(
   ui_window
   CLASSES actionregistry application commandline commandpalette environmentlook layoutmemory logpanel mainwindow

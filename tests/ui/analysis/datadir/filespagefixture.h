@@ -3,6 +3,7 @@
 
 #include "tests/support/claim.h"
 #include "tests/support/window/programrun.h"
+#include "tests/support/window/visiblepart.h"
 #include "ui/window/frame/sessionview.h"
 
 #include <QAbstractItemView>
@@ -42,9 +43,7 @@ public:
 
     template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
     {
-        const QList<T *> all = window().findChildren<T *>(QLatin1String(name));
-        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
-        return found == all.end() ? nullptr : *found;
+        return visiblePart<T>(window(), name);
     }
     [[nodiscard]] QAction *action(const char *id) const
     {

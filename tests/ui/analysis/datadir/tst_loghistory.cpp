@@ -5,6 +5,7 @@
 #include "tests/support/realmember.h"
 #include "tests/support/serverfiles.h"
 #include "tests/support/window/programrun.h"
+#include "tests/support/window/visiblepart.h"
 #include "tests/support/window/windowsupport.h"
 #include "ui/window/frame/sessionview.h"
 #include "ui/workspace/workspace.h"
@@ -26,9 +27,7 @@ class TestLogHistory : public QObject
 
     template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
     {
-        const QList<T *> all = m_run->window->findChildren<T *>(QLatin1String(name));
-        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
-        return found == all.end() ? nullptr : *found;
+        return visiblePart<T>(*m_run->window, name);
     }
     [[nodiscard]] QString textOf(const char *label) const
     {

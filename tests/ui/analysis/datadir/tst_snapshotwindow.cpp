@@ -5,6 +5,7 @@
 #include "tests/support/keysaccess.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/window/programrun.h"
+#include "tests/support/window/visiblepart.h"
 #include "tests/support/window/windowsupport.h"
 #include "ui/window/frame/sessionview.h"
 #include "ui/window/frame/startpage.h"
@@ -36,9 +37,7 @@ class TestSnapshotWindow : public QObject
 
     template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
     {
-        const QList<T *> all = m_run->window->findChildren<T *>(QLatin1String(name));
-        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
-        return found == all.end() ? nullptr : *found;
+        return visiblePart<T>(*m_run->window, name);
     }
 
     [[nodiscard]] QAction *action(const char *id) const
