@@ -15,6 +15,7 @@ from files import BUILD, ROOT, LintError
 FORMATTER = "clang-format-14"  # other versions break some lines differently
 # Debian 12's default, clang-tidy 14, cannot parse the project. Every supported system packages 19.
 PACKAGED_NAMES = {"clang-tidy": "clang-tidy-19"}
+RECORDS = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "etcdscope/lint")
 DIAGNOSTIC = re.compile(r"^(?:(\S.*?):\d+:\d+: )?(warning|error|fatal error): ", re.M)
 
 
@@ -66,6 +67,7 @@ class ClangTidy:
     """Lints batches, and remembers those that passed.
 
     A batch is linted again when the tool, its configuration or the flags have changed, or any file that was read.
+    The records are in the user's cache and name files from the project's root, so all clones share them.
     """
 
     OPTIONS = ["--config-file=.clang-tidy", "--quiet", "--header-filter=.*"]
@@ -86,19 +88,21 @@ class ClangTidy:
             record = json.loads(self.record_of(batch).read_text())
         except (OSError, ValueError):
             return False
-        return bool(record == self.state_of(list(record)))
+        return bool(record == self.state_of([str(ROOT / name) for name in record]))
 
     def lint(self, batch: Batch) -> list[str]:
         """A joined batch is remembered by its parts, which are linted one by one if they do not compile together."""
         record = self.record_of(batch)
-        record.parent.mkdir(parents=True, exist_ok=True)
-        unit = record.with_suffix(".cpp")
+        unit = BUILD / "batches" / record.with_suffix(".cpp").name
+        for path in record, unit:
+            path.parent.mkdir(parents=True, exist_ok=True)
         files = [str(ROOT / name) for name in batch.files]
         line = '#define main main{0}\n#include "{1}"\n#undef main\n' if batch.parts else '#include "{1}"\n'
         unit.write_text("".join(line.format(number, file) for number, file in enumerate(files)))
         # -H lists every included file on standard error, after one dot for each level. CI configures with -Werror,
         # under which the compiler's warnings in old headers would count.
-        result = run("clang-tidy", *self.OPTIONS, str(unit), "--", *batch.target.flags, "-Wno-error", "-H")
+        result = run("clang-tidy", *self.OPTIONS, str(unit), "--", *batch.target.flags, "-Wno-error", "-H",
+                     GLIBC_TUNABLES="glibc.malloc.hugetlb=1")
         included = re.findall(r"(?m)^\.+ (.*)", result.stderr)
         result.stderr = re.sub(r"(?m)^\.+ .*\n", "", result.stderr)
         findings = self.findings_in(result.stdout) or failure_of(result)
@@ -119,8 +123,9 @@ class ClangTidy:
                 if match[2] != "warning" or (match[1] and os.path.realpath(match[1]) in self.new)]
 
     def record_of(self, batch: Batch) -> Path:
-        key = hashlib.sha256(json.dumps([self.setup, batch.target.flags, batch.files]).encode()).hexdigest()
-        return BUILD / "batches" / f"{batch.target.name}-{key[:20]}.json"
+        flags = [flag.replace(f"{ROOT}", "") for flag in batch.target.flags if flag != "-Werror"]
+        key = hashlib.sha256(json.dumps([self.setup, flags, batch.files]).encode()).hexdigest()
+        return RECORDS / f"{batch.target.name}-{key[:20]}.json"
 
     def state_of(self, paths: list[str]) -> dict[str, str]:
-        return {path: digest(path) + (" new" if path in self.new else "") for path in paths}
+        return {path.removeprefix(f"{ROOT}/"): digest(path) + (" new" if path in self.new else "") for path in paths}
