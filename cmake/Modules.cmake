@@ -110,10 +110,3 @@ function(etcdscope_test_classes executable)
                                                ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LANGUAGE=en")
   endforeach()
 endfunction()
-
-# etcdscope_long_tests(test ...)
-#
-# Leaves these tests of the current folder out of a plain ./dev test. ./dev test --long runs them, and so does .ci/run.
-function(etcdscope_long_tests)
-  set_property(TEST ${ARGN} APPEND PROPERTY LABELS long)
-endfunction()

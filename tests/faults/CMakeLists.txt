@@ -15,4 +15,3 @@ add_test(NAME steady_findings COMMAND ${incidents} SteadyFindings)
 add_test(NAME hanging_disks COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/graphs.py" --etcdscope "$<TARGET_FILE:etcdscope>" --only-now
                                     --case 53 --case 60)
 set_tests_properties(incidents steady_findings hanging_disks PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 600)
-etcdscope_long_tests(health_faults steady_findings hanging_disks)

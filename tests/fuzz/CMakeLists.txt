@@ -62,7 +62,6 @@ else()
   set_tests_properties(short_fuzzing PROPERTIES LABELS fuzz TIMEOUT 300 ENVIRONMENT ETCDSCOPE_FUZZ_SECONDS=3)
 endif()
 set_tests_properties(fuzz_framestoindex PROPERTIES LABELS fuzz TIMEOUT 300)
-etcdscope_long_tests(fuzz_framestoindex)
 
 # Makes the corpus anew: fuzz_makeseeds tests/fuzz/corpus
 add_executable(fuzz_makeseeds EXCLUDE_FROM_ALL makeseeds.cpp ${CORE}/client/rpc/grpcframes.cpp ${CORE}/client/rpc/gzip.cpp)

@@ -111,7 +111,6 @@ foreach(
   # Recording the stack of each allocation is slow. Run test_sanitized itself to see them in a report.
   set_tests_properties(sanitized_${class} PROPERTIES LABELS sanitized TIMEOUT ${SANITIZED_TIMEOUT}
                                                      ENVIRONMENT ASAN_OPTIONS=malloc_context_size=0)
-  etcdscope_long_tests(sanitized_${class}) # short_fuzzing is the short case, and much quicker to build
 endforeach()
 
 set_target_properties(test_sanitized PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY} UNITY_BUILD_MODE GROUP

@@ -95,5 +95,3 @@ add_test(NAME one_bulk_fault COMMAND test_integration tst_bulkfaults oneCaseOfEa
                                      aResumedCopyLeavesLaterChangesAlone)
 set_tests_properties(bulk_faults one_bulk_fault PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 1800 ENVIRONMENT
                                                            QTEST_FUNCTION_TIMEOUT=1800000)
-# The campaigns of seeded faults. tst_faultscluster stays as their short case.
-etcdscope_long_tests(bulk_faults tst_faultsload tst_faultswatch tst_hostileserver tst_killedwrites)

@@ -25,4 +25,3 @@ target_compile_definitions(test_apiserver PRIVATE ETCDSCOPE_PROGRAM="$<TARGET_FI
                                                   ETCDSCOPE_OBJECTS="${CMAKE_CURRENT_SOURCE_DIR}/objects.yaml")
 add_dependencies(test_apiserver etcdscope)
 etcdscope_test_classes(apiserver CLASSES apiserver LABELS integration TIMEOUT 900)
-etcdscope_long_tests(tst_apiserver)

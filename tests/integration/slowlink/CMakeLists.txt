@@ -36,4 +36,3 @@ etcdscope_tests(
   Qt6::Network)
 etcdscope_test_classes(slowlink CLASSES slowtransport lagging pausedlocks roundtrips slowbulk LABELS integration)
 etcdscope_test_classes(slowlink CLASSES kine proxynamespace LABELS integration)
-etcdscope_long_tests(tst_lagging tst_pausedlocks tst_roundtrips tst_slowbulk) # tst_slowtransport is the short case

@@ -15,4 +15,3 @@ etcdscope_tests(
 etcdscope_test_classes(trust CLASSES certificatesets LABELS integration)
 target_compile_definitions(test_trust PRIVATE ETCDSCOPE_CLI_PROGRAM="$<TARGET_FILE:etcdscope-cli>")
 add_dependencies(test_trust etcdscope-cli)
-etcdscope_long_tests(tst_certificatesets) # verb_tls has examples

@@ -30,7 +30,7 @@ CHECKS = {
     r"docs/(manual/|command-line|app-definitions|limits|window-reference)": r"tst_help",
     r"tests/fuzz/corpus/": r"fuzz_framestoindex",
     r"tests/runner/schedule/": r"changed_selection|schedule",
-    r"packaging/|cmake/|CMake|CHANGELOG|app/cli/|app/common/": r"installed_files",
+    r"packaging/|cmake/|CMake|CHANGELOG|app/cli/": r"installed_files",
     r"dev$|\.ci/|\.github/|packaging/|tests/packages/": r"dev_packages|workflows",
     r"tools/lint/|\.clang-|\.flake8|\.ci/run": r"lint",
 }
@@ -191,12 +191,24 @@ def tests_that_name(path: str, texts: dict[Test, str], tree: Tree) -> set[Test]:
         for macro in re.findall(rf'(\w+)="[^"]*/{re.escape(name)}"', lists):
             found |= having(macro, macro)
     folder = folder_of(path).removeprefix("tests/data/").removeprefix("tests/")
-    while folder and path.startswith(("tests/data/", "tests/data/formats/")):
+    while folder and path.startswith("tests/data/"):
         listing = having(folder, rf'("|data/|tests/){re.escape(folder)}["/]')
         if listing:
             return found | listing
         folder = folder_of(folder)
     return found
+
+
+def mirroring(path: str, tests: list[Test]) -> list[Test]:
+    """The tests in the deepest folder that is named like the folder of a source of the program."""
+    mirrors = {"core": "tests/unit", "ui": "tests/ui", "app": "tests"}
+    top, *folders = path.split("/")[:-1] or [""]
+    while top in mirrors and folders:
+        folder = "/".join([mirrors[top], *folders])
+        if found := [test for test in tests if folder_of(test.source) == folder and not test.sanitized]:
+            return found
+        folders.pop()
+    return []
 
 
 def users_of(paths: list[str], tests: list[Test], tree: Tree, uses: Uses) -> set[Test]:
@@ -210,21 +222,16 @@ def users_of(paths: list[str], tests: list[Test], tree: Tree, uses: Uses) -> set
         found = {test for test in tests if {path, header} & own_files[test] or header in headers[test]}
         if not found and not path.endswith((".h", ".cpp", "CMakeLists.txt")):
             found = tests_that_name(path, texts, tree)
-        module = "/".join(path.split("/")[:2])
-        folder = "tests/cli" if module == "app/cli" else "tests/" + module
         if path.startswith("tests/") and not found:
-            folder = folder_of(path)
-        if path.startswith("ui/"):  # most tests of a page are in tests/ui/window, and are named after it
-            found |= {test for test in tests if test.source.startswith("tests/ui/window/tst_" + path.split("/")[1])}
-        users |= found | {test for test in tests if folder_of(test.source) == folder}
+            found = {test for test in tests if folder_of(test.source) == folder_of(path)}
+        users |= found | set(mirroring(path, tests))
     return users
 
 
 def required_for(paths: list[str], tests: list[Test]) -> list[Test]:
     checks = "|".join(names for where, names in CHECKS.items() if any(re.match(where, path) for path in paths or [""]))
-    units = {"tests/unit/" + path.split("/")[1] for path in paths if path.startswith("core/")}
-    return [test for test in tests if test.source in paths or re.fullmatch(checks, test.name)
-            or (folder_of(test.source) in units and not test.sanitized)]
+    units = {test for path in paths if path.startswith("core/") for test in mirroring(path, tests)}
+    return [test for test in tests if test.source in paths or re.fullmatch(checks, test.name) or test in units]
 
 
 def build_seconds(paths: list[str], tests: list[Test], uses: Uses) -> dict[str, float]:

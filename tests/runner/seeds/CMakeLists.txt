@@ -12,7 +12,6 @@ endfunction()
 # A nested field comes twice, first with a wrong type.
 etcdscope_replay_seed(sanitized_mutatedobjects 616471 sanitized "${CMAKE_COMMAND}" -E env ETCDSCOPE_FUZZ_RUNS=3000
                       $<TARGET_FILE:test_sanitized> tst_mutatedobjects examiningAgreesWithDecoding:protobuf)
-etcdscope_long_tests(sanitized_mutatedobjects_seed_616471)
 # A Shift+click in the tree comes before the edit of a cell.
 etcdscope_replay_seed(tst_randomwalk 616471 ui "${CMAKE_COMMAND}" -E env ETCDSCOPE_WALK=8,50 $<TARGET_FILE:test_ui_tours>
                       tst_randomwalk nothingIsLostOrWrittenUnseen:v3)

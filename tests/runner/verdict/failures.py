@@ -10,7 +10,7 @@ from pathlib import Path
 RESULT = re.compile(r"^ *(?:\d+/\d+ )?Test +#\d+: (\S+) \.* *(?:\*\*\*)?(.+?) +[\d.]+ sec$", re.MULTILINE)
 START_IN_LOG = re.compile(r"^\d+/\d+ Testing: (\S+)$", re.MULTILINE)
 
-LABELS_WITH_SERVERS_OR_WINDOWS = {"integration", "ui", "person", "quick"}
+LABELS_WITH_SERVERS_OR_WINDOWS = {"integration", "ui", "person"}
 # These tests judge the program under random steps or faults, where a wait that runs out is itself the finding.
 WALK_OR_FAULT_TEST = re.compile(r"random|walk|fault|recovery_plans|one_recovery")
 CRASH = re.compile(r"Sanitizer|runtime error: |Received signal|^QFATAL|Segmentation fault|the program crashed", re.MULTILINE)
