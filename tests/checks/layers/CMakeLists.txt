@@ -1,4 +1,4 @@
-# The rules of the house, checked on the sources and on a program that links all of core and the subcommands.
+# The rules of the layers, checked on the sources and on a program that links all of core and the subcommands.
 add_executable(corelink corelink.cpp)
 target_link_libraries(corelink PRIVATE etcdscope_options Qt6::Core)
 get_property(modules GLOBAL PROPERTY ETCDSCOPE_MODULES)
@@ -8,7 +8,7 @@ foreach(module ${modules})
   target_link_libraries(corelink PRIVATE ${module})
 endforeach()
 
-etcdscope_tests(layers SOURCES layerrules.cpp layerrules.h roomfile.cpp roomfile.h sourcetext.cpp sourcetext.h)
+etcdscope_tests(layers SOURCES layerrules.cpp layerrules.h modulefile.cpp modulefile.h sourcetext.cpp sourcetext.h)
 target_compile_definitions(test_layers PRIVATE PROJECT_ROOT="${CMAKE_SOURCE_DIR}" CORE_LINK="$<TARGET_FILE:corelink>")
 add_dependencies(test_layers corelink)
 etcdscope_test_classes(layers CLASSES layers LABELS unit)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/checks/layers/layerrules.h"
 
-#include "tests/checks/layers/roomfile.h"
+#include "tests/checks/layers/modulefile.h"
 #include "tests/checks/layers/sourcetext.h"
 
 #include <QDirIterator>
@@ -11,6 +11,7 @@
 #include <QRegularExpression>
 #include <QSet>
 
+#include <algorithm>
 #include <functional>
 #include <optional>
 #include <utility>
@@ -19,206 +20,90 @@ namespace etcdscope {
 
 namespace {
 
-using Rooms = QSet<QString>;
+using Modules = QSet<QString>;
 using Includes = QMap<QString, QMap<QString, QString>>; // who -> whom -> a file that does
 
-/// Which rooms of core each room of core may know. A new room gets its line here, with a thought.
-const QMap<QString, Rooms> &coreOrder()
+/// A folder may use only those before it. A star marks a group, whose modules may use each other if that
+/// makes no circle.
+const QStringList &folderOrder()
 {
-    static const auto rooms = [](const char *names) {
-        Rooms set;
-        for (const QByteArray &name : QByteArray(names).simplified().split(' ')) {
-            if (!name.isEmpty())
-                set.insert(QStringLiteral("core/") + QString::fromLatin1(name));
-        }
-        return set;
-    };
-    static const QMap<QString, Rooms> order = {
-        {QStringLiteral("core/base"), rooms("")},
-        {QStringLiteral("core/text"), rooms("base")},
-        {QStringLiteral("core/values"), rooms("base text kubernetes")},
-        {QStringLiteral("core/validation"), rooms("base text kubernetes values")},
-        {QStringLiteral("core/kubernetes"), rooms("base")},
-        {QStringLiteral("core/logs"), rooms("base text kubernetes")},
-        {QStringLiteral("core/playground"), rooms("base text")},
-        {QStringLiteral("core/net"), rooms("base text")},
-        {QStringLiteral("core/tunnel"), rooms("base")},
-        {QStringLiteral("core/store"), rooms("base kubernetes")},
-        {QStringLiteral("core/rpc"), rooms("base net")},
-        {QStringLiteral("core/v3"), rooms("base net rpc store")},
-        {QStringLiteral("core/v2"), rooms("base net store")},
-        {QStringLiteral("core/snapshot"), rooms("base text store")},
-        {QStringLiteral("core/keys"), rooms("base store")},
-        {QStringLiteral("core/preferences"), rooms("base text values")},
-        {QStringLiteral("core/query"),
-         rooms("base text kubernetes values validation preferences store keys")},
-        {QStringLiteral("core/edit"), rooms("base kubernetes values validation preferences store keys")},
-        {QStringLiteral("core/tables"),
-         rooms("base text values validation preferences store keys query edit")},
-        {QStringLiteral("core/apps"),
-         rooms("base text values validation preferences store keys query edit tables")},
-        {QStringLiteral("core/replace"),
-         rooms("base text kubernetes values validation preferences store keys query edit")},
-        {QStringLiteral("core/transfer"),
-         rooms("base text values validation preferences store keys query edit apps history")},
-        {QStringLiteral("core/objects"),
-         rooms("base text kubernetes values preferences store keys query edit transfer")},
-        {QStringLiteral("core/datadir"),
-         rooms("base text kubernetes values preferences store snapshot keys query edit")},
-        {QStringLiteral("core/transactions"), rooms("base text validation store keys edit")},
-        {QStringLiteral("core/history"), rooms("base values preferences store keys query edit")},
-        {QStringLiteral("core/watch"), rooms("base text values preferences store keys query edit history")},
-        {QStringLiteral("core/coordination"), rooms("base kubernetes store keys edit")},
-        {QStringLiteral("core/cluster"), rooms("base store")},
-        {QStringLiteral("core/maintenance"), rooms("base store keys cluster")},
-        {QStringLiteral("core/access"), rooms("base store")},
-        {QStringLiteral("core/profiles"), rooms("base text values net keys tunnel")},
-        // The session composes: the one place above the transports that knows them, beside the diagnosis.
-        {QStringLiteral("core/session"),
-         rooms("base net rpc v3 v2 store keys edit coordination cluster tunnel profiles")},
-        {QStringLiteral("core/diagnosis"),
-         rooms("base net rpc v3 v2 store keys edit coordination cluster tunnel profiles session")},
-        {QStringLiteral("core/usage"), rooms("base text values kubernetes preferences store snapshot keys "
-                                             "query edit history cluster session")},
-        {QStringLiteral("core/timeline"),
-         rooms("base text kubernetes logs net store keys edit history "
-               "apps cluster maintenance access session usage objects datadir")},
-        {QStringLiteral("core/commands"), rooms("base text values net store transfer session")},
-        {QStringLiteral("core/keychain"), rooms("base profiles")},
-        {QStringLiteral("core/models"),
-         rooms("base text net store keys query edit values validation preferences session")},
-    };
+    static const QStringList order =
+        QStringLiteral(
+            "core/base core/text core/values/* core/store core/client/* core/keys/* core/edit/* core/models "
+            "core/history/* core/coordination core/cluster/* core/apps/* core/transfer core/kubernetes "
+            "core/connections/* core/commands core/playground core/analysis/* "
+            "ui/text ui/widgets ui/workspace ui/edit/* ui/coordination/* ui/keys/* ui/watch ui/transfer "
+            "ui/analysis/* ui/kubernetes ui/cluster/* ui/connections ui/window/* "
+            "app/cli app")
+            .split(u' ');
     return order;
 }
 
-const Rooms &knownToUi()
+/// -1 if the module has no place.
+qsizetype rankOf(const QString &module)
 {
-    static const Rooms rooms = {
-        QStringLiteral("core/base"),         QStringLiteral("core/net"),
-        QStringLiteral("core/store"),        QStringLiteral("core/values"),
-        QStringLiteral("core/keys"),         QStringLiteral("core/edit"),
-        QStringLiteral("core/coordination"), QStringLiteral("core/cluster"),
-        QStringLiteral("core/profiles"),     QStringLiteral("core/session"),
-        QStringLiteral("core/diagnosis"),    QStringLiteral("core/models"),
-        QStringLiteral("core/maintenance"),  QStringLiteral("core/access"),
-        QStringLiteral("core/transactions"), QStringLiteral("core/history"),
-        QStringLiteral("core/watch"),        QStringLiteral("core/tables"),
-        QStringLiteral("core/preferences"),  QStringLiteral("core/transfer"),
-        QStringLiteral("core/tunnel"),       QStringLiteral("core/kubernetes"),
-        QStringLiteral("core/commands"),     QStringLiteral("core/text"),
-        QStringLiteral("core/query"),        QStringLiteral("core/usage"),
-        QStringLiteral("core/objects"),      QStringLiteral("core/logs"),
-        QStringLiteral("core/timeline"),     QStringLiteral("core/datadir"),
-        QStringLiteral("core/replace"),      QStringLiteral("core/validation"),
-        QStringLiteral("core/apps"),
-    };
-    return rooms;
+    const bool isInGroup = module.count(u'/') == 2;
+    return folderOrder().indexOf(isInGroup ? module.section(u'/', 0, 1) + QLatin1String("/*") : module);
 }
 
-/// The modules of the Keys page and the other pages, each with those among them that it may use.
-const QMap<QString, Rooms> &pageOrder()
+/// `folders` have spaces between them, and can be modules or groups.
+bool isIn(const QString &module, const char *folders)
 {
-    static const auto page = [](const char *name, const char *used) {
-        Rooms modules;
-        for (const QString &one : QString::fromLatin1(used).split(u' ', Qt::SkipEmptyParts))
-            modules.insert(QStringLiteral("ui/") + one);
-        return std::pair(QStringLiteral("ui/") + QLatin1String(name), modules);
-    };
-    static const QMap<QString, Rooms> order = {
-        page("keytree", ""),
-        page("keylist", "keytree"),
-        page("keybulk", "keytree"),
-        page("keyeditor", "keytree leases"),
-        page("keyhistory", "keytree keylist"),
-        page("keys", "keytree keylist keybulk keyeditor keyhistory"),
-        page("watch", ""),
-        page("leases", ""),
-        page("locks", "leases"),
-        page("changes", ""),
-        page("cluster", ""),
-        page("usage", "cluster"),
-        page("access", ""),
-        page("transfer", ""),
-        page("log", ""),
-        page("connections", ""),
-        page("settings", "connections"),
-        page("help", ""),
-    };
-    return order;
+    return std::ranges::any_of(QString::fromLatin1(folders).split(u' '), [&module](const QString &folder) {
+        return module == folder || module.startsWith(folder + u'/');
+    });
+}
+
+bool speaksToServers(const QString &module)
+{
+    return isIn(module, "core/client/rpc core/client/v3 core/client/v2");
 }
 
 /// Nothing when `from` may know `to`, else why not.
 std::optional<QString> objection(const QString &from, const QString &to)
 {
-    if (from == to || from == QLatin1String("app"))
+    const auto refused = [&](const char *why) {
+        return QStringLiteral("%1 may not know %2: %3").arg(from, to, QLatin1String(why));
+    };
+    if (from == to)
         return std::nullopt;
-    if (to == QLatin1String("app") || to.startsWith(QLatin1String("tests")))
-        return QStringLiteral("nothing may know %1").arg(to);
-    if (from.startsWith(QLatin1String("core/"))) {
-        if (!coreOrder().contains(from))
-            return QStringLiteral("%1 has no place in the order of rooms (tests/checks/layers/layerrules.cpp)")
-                .arg(from);
-        return coreOrder()[from].contains(to)
-                   ? std::nullopt
-                   : std::optional(QStringLiteral("%1 may not know %2").arg(from, to));
-    }
-    if (from == QLatin1String("ui/widgets")) {
-        const bool allowed = to == QLatin1String("core/base") || to == QLatin1String("core/text") ||
-                             to == QLatin1String("core/values") || to == QLatin1String("ui/text");
-        return allowed ? std::nullopt
-                       : std::optional(QStringLiteral("ui/widgets knows nothing of etcd, so not %1").arg(to));
-    }
-    if (from == QLatin1String("ui/text") && to.startsWith(QLatin1String("ui/")))
-        return QStringLiteral("ui/text serves the subcommands too, so it may not know %1").arg(to);
-    if (from == QLatin1String("ui/text") && to == QLatin1String("core/snapshot"))
+    if (isIn(to, "tests") || rankOf(to) > rankOf(from))
+        return refused("a folder uses only those before it");
+    if (isIn(from, "app"))
         return std::nullopt;
-    // The largest page: whatever needs it links all of its modules.
-    if (to == QLatin1String("ui/keys") && from != QLatin1String("ui/window"))
-        return QStringLiteral("only app and ui/window may know ui/keys");
-    if (pageOrder().contains(to) && from != QLatin1String("ui/window") &&
-        !pageOrder().value(from).contains(to))
-        return QStringLiteral("%1 may not know %2, by the order of pages").arg(from, to);
-    if (to.startsWith(QLatin1String("ui/")))
-        return to == QLatin1String("ui/window") ? std::optional(QStringLiteral("only app may know ui/window"))
-                                                : std::nullopt;
-    return knownToUi().contains(to) ? std::nullopt
-                                    : std::optional(QStringLiteral("%1 may not know %2").arg(from, to));
+    if (speaksToServers(to) && !isIn(from, "core/client core/connections/session core/connections/diagnosis"))
+        return refused("only the session chooses an API");
+    if (isIn(to, "core/client") &&
+        isIn(from, "core/keys core/edit core/history core/coordination core/cluster core/apps core/transfer "
+                   "core/kubernetes"))
+        return refused("a feature uses only the interfaces of core/store");
+    if (isIn(from, "ui/widgets") && !isIn(to, "core/base core/text core/values/content ui/text"))
+        return refused("the widgets know nothing of etcd");
+    if (isIn(from, "ui") && (isIn(to, "core/connections/keychain core/playground") ||
+                             (isIn(to, "core/client/snapshot") && !isIn(from, "ui/text"))))
+        return refused("app gives the window what it needs of that");
+    if (isIn(to, "ui/keys/page") && !isIn(from, "ui/window/frame"))
+        return refused("whatever uses the Keys page links all of its modules");
+    return std::nullopt;
 }
 
-/// The rooms that a room knows, and those that they know.
-Rooms allBelow(const Rooms &known)
+/// Whether a source of `from` must not come to a header of `to` through the headers that it includes.
+bool isOutOfReach(const QString &from, const QString &to)
 {
-    Rooms all = known;
-    for (const QString &room : known)
-        all += coreOrder().value(room);
-    return all == known ? all : allBelow(all);
+    return (speaksToServers(to) || isIn(from, "ui/widgets")) && objection(from, to);
 }
 
-/// Nothing when a source of `from` may come to a header of `to` through the headers that it includes. The way
-/// to the cluster (transports and both APIs) is not carried on by who uses it.
-std::optional<QString> objectionToReach(const QString &from, const QString &to)
+/// "core/client/net" of "core/client/net/tls/tlskey.h", "app" of "app/main.cpp", empty for what is not ours.
+QString moduleOf(const QString &path)
 {
-    static const Rooms wayToCluster = {QStringLiteral("core/rpc"), QStringLiteral("core/v3"),
-                                       QStringLiteral("core/v2")};
-    const std::optional<QString> why = objection(from, to);
-    if (!why)
-        return std::nullopt;
-    const Rooms &known = from.startsWith(QLatin1String("core/")) ? coreOrder()[from] : knownToUi();
-    const bool isBelow =
-        from != QLatin1String("ui/widgets") && !wayToCluster.contains(to) && allBelow(known).contains(to);
-    return isBelow ? std::nullopt : why;
-}
-
-/// "core/net" of "core/net/http2reply.h", "app" of "app/main.cpp", empty for what is not ours.
-QString roomOf(const QString &path)
-{
-    const QStringList parts = path.split(QLatin1Char('/'));
-    if (parts.first() == QLatin1String("app") && parts.size() > 1)
-        return parts.first();
-    if (parts.first() == QLatin1String("tests") && parts.size() > 1)
-        return parts.first();
-    const bool isHouse = parts.first() == QLatin1String("core") || parts.first() == QLatin1String("ui");
-    return isHouse && parts.size() > 2 ? parts.mid(0, 2).join(QLatin1Char('/')) : QString();
+    const QString folder = path.section(u'/', 0, -2);
+    const QString top = folder.section(u'/', 0, 0);
+    const QString second = folder.section(u'/', 0, 1);
+    if (top == QLatin1String("tests") || (top == QLatin1String("app") && rankOf(second) < 0))
+        return top;
+    if (!isIn(top, "app core ui"))
+        return {};
+    return folderOrder().contains(second + QLatin1String("/*")) ? folder.section(u'/', 0, 2) : second;
 }
 
 struct Forbidden
@@ -305,7 +190,7 @@ bool isGui(const QString &include)
 /// Whether the file is part of the subcommands.
 bool isHeadless(const QString &file)
 {
-    return file.startsWith(u"app/verbs/") || file.startsWith(u"app/common/") || file.startsWith(u"ui/text/");
+    return file.startsWith(u"app/cli/") || file.startsWith(u"ui/text/");
 }
 
 bool isOfTheWindow(const QString &file)
@@ -315,7 +200,7 @@ bool isOfTheWindow(const QString &file)
 
 bool isOfKeys(const QString &file)
 {
-    return file.startsWith(u"ui/key");
+    return file.startsWith(u"ui/keys/");
 }
 
 QString folderOfFile(const QString &file)
@@ -328,11 +213,10 @@ bool isProtobuf(const QString &include)
     return include.endsWith(QLatin1String(".pb.h")) || include.startsWith(QLatin1String("google/protobuf"));
 }
 
-/// core/values reads the schemas of the user's own messages.
-bool mayKnowProtobuf(const QString &room)
+/// core/values/content reads the schemas of the user's own messages.
+bool mayKnowProtobuf(const QString &module)
 {
-    return room == QLatin1String("core/rpc") || room == QLatin1String("core/v3") ||
-           room == QLatin1String("core/values");
+    return isIn(module, "core/client/rpc core/client/v3 core/values/content");
 }
 
 QString readAll(const QString &path)
@@ -359,11 +243,11 @@ public:
             while (files.hasNext())
                 read(files.next().mid(m_root.size() + 1));
         }
-        for (auto room = m_included.cbegin(); room != m_included.cend(); ++room)
-            compareWithUses(room.key(), room.value());
+        for (auto module = m_included.cbegin(); module != m_included.cend(); ++module)
+            compareWithUses(module.key(), module.value());
         for (auto file = m_includesOf.cbegin(); file != m_includesOf.cend(); ++file)
             followIncludes(file.key());
-        findCircle(m_included, QStringLiteral("rooms"));
+        findCircle(m_included, QStringLiteral("modules"));
         findCircle(m_keysFolders, QStringLiteral("folders"));
         m_breaches.sort();
         m_breaches.removeDuplicates();
@@ -378,46 +262,48 @@ private:
 
     void read(const QString &file)
     {
-        const QString room = roomOf(file);
-        if (room.isEmpty()) // core/CMakeLists.txt, ui/CMakeLists.txt
+        const QString module = moduleOf(file);
+        if (rankOf(module) < 0) {
+            report(file, QStringLiteral("%1 has no place in folderOrder(), or is a group").arg(module));
             return;
+        }
         const QString text = readAll(m_root + QLatin1Char('/') + file);
         if (file.endsWith(QLatin1String("CMakeLists.txt")))
-            readRoomFile(room, file, RoomFile(text));
+            readModuleFile(module, file, ModuleFile(text));
         else
-            readSource(room, file, SourceText(text));
+            readSource(module, file, SourceText(text));
     }
 
-    void readRoomFile(const QString &room, const QString &file, const RoomFile &roomFile)
+    void readModuleFile(const QString &module, const QString &file, const ModuleFile &moduleFile)
     {
-        if (room == QLatin1String("app"))
+        if (module == QLatin1String("app"))
             return;
-        for (const QString &used : roomFile.uses) {
-            m_uses[room].insert(used);
-            if (const auto why = objection(room, used))
+        for (const QString &used : moduleFile.uses) {
+            m_uses[module].insert(used);
+            if (const auto why = objection(module, used))
                 report(file, *why);
         }
-        for (const QString &library : roomFile.libraries) {
-            const bool isCore = room.startsWith(QLatin1String("core/"));
+        for (const QString &library : moduleFile.libraries) {
+            const bool isCore = module.startsWith(QLatin1String("core/"));
             if (isCore && library.startsWith(QLatin1String("Qt6::")) &&
                 library != QLatin1String("Qt6::Core") && library != QLatin1String("Qt6::Network"))
                 report(file, QStringLiteral("core does not link %1").arg(library));
             const bool protobuf = library == QLatin1String("etcdscope_proto") ||
                                   library.startsWith(QLatin1String("protobuf::"));
-            if (protobuf && !mayKnowProtobuf(room))
-                report(file, QStringLiteral("%1 may not link protobuf").arg(room));
+            if (protobuf && !mayKnowProtobuf(module))
+                report(file, QStringLiteral("%1 may not link protobuf").arg(module));
         }
     }
 
-    void readSource(const QString &room, const QString &file, const SourceText &source)
+    void readSource(const QString &module, const QString &file, const SourceText &source)
     {
-        const bool isCore = room.startsWith(QLatin1String("core/"));
+        const bool isCore = module.startsWith(QLatin1String("core/"));
         m_includesOf.insert(file, source.includes);
         for (const QString &include : source.includes) {
-            const QString included = roomOf(include);
-            if (!included.isEmpty() && included != room) {
-                m_included[room][included] = file;
-                if (const auto why = objection(room, included))
+            const QString included = moduleOf(include);
+            if (!included.isEmpty() && included != module) {
+                m_included[module][included] = file;
+                if (const auto why = objection(module, included))
                     report(file, *why);
             }
             if (isOfKeys(file) && isOfKeys(include) && folderOfFile(file) != folderOfFile(include))
@@ -426,8 +312,8 @@ private:
                 report(file, QStringLiteral("core does not include %1").arg(include));
             if (isHeadless(file) && (isGui(include) || isOfTheWindow(include)))
                 report(file, QStringLiteral("subcommands run without a window, so no %1").arg(include));
-            if (isProtobuf(include) && room != QLatin1String("app") && !mayKnowProtobuf(room))
-                report(file, QStringLiteral("%1 may not know protobuf").arg(room));
+            if (isProtobuf(include) && !isIn(module, "app") && !mayKnowProtobuf(module))
+                report(file, QStringLiteral("%1 may not know protobuf").arg(module));
         }
         const auto search = [&](const QList<Forbidden> &list) {
             for (const Forbidden &forbidden : list) {
@@ -442,12 +328,12 @@ private:
         search(forbiddenEverywhere());
     }
 
-    /// What a source includes, its headers include too: a room can be kept out of the text and still be known
-    /// to the compiler.
+    /// What a source includes, its headers include too: a module can be kept out of the text and still be
+    /// known to the compiler.
     void followIncludes(const QString &file)
     {
-        const QString room = roomOf(file);
-        if (room == QLatin1String("app"))
+        const QString module = moduleOf(file);
+        if (isIn(module, "app"))
             return;
         QSet<QString> seen{file};
         QStringList next = m_includesOf.value(file);
@@ -456,12 +342,12 @@ private:
             if (seen.contains(header))
                 continue;
             seen.insert(header);
-            if (isProtobuf(header) && !mayKnowProtobuf(room))
+            if (isProtobuf(header) && !mayKnowProtobuf(module))
                 report(file,
-                       QStringLiteral("%1 may not know protobuf, not through a header either").arg(room));
-            const QString reached = roomOf(header);
-            if (!reached.isEmpty() && !mayReach(room, reached))
-                report(file, QStringLiteral("comes to %1, which %2 may not know").arg(header, room));
+                       QStringLiteral("%1 may not know protobuf, not through a header either").arg(module));
+            const QString reached = moduleOf(header);
+            if (!reached.isEmpty() && !mayReach(module, reached))
+                report(file, QStringLiteral("comes to %1, which %2 may not know").arg(header, module));
             else
                 next += m_includesOf.value(header);
         }
@@ -472,18 +358,18 @@ private:
     {
         auto known = m_mayReach.constFind({from, to});
         if (known == m_mayReach.cend())
-            known = m_mayReach.insert({from, to}, !objectionToReach(from, to));
+            known = m_mayReach.insert({from, to}, !isOutOfReach(from, to));
         return *known;
     }
 
-    void compareWithUses(const QString &room, const QMap<QString, QString> &included)
+    void compareWithUses(const QString &module, const QMap<QString, QString> &included)
     {
-        if (room == QLatin1String("app"))
+        if (module == QLatin1String("app"))
             return;
         for (auto other = included.cbegin(); other != included.cend(); ++other) {
-            if (!m_uses.value(room).contains(other.key()))
+            if (!m_uses.value(module).contains(other.key()))
                 report(other.value(), QStringLiteral("includes from %1, which the USES of %2 do not name")
-                                          .arg(other.key(), room));
+                                          .arg(other.key(), module));
         }
     }
 
@@ -491,32 +377,33 @@ private:
     {
         QSet<QString> done;
         QStringList path;
-        const std::function<void(const QString &)> follow = [&](const QString &room) {
-            if (path.contains(room)) {
-                report(room,
-                       QStringLiteral("in a circle of %1: %2")
-                           .arg(kind, (path.mid(path.indexOf(room)) << room).join(QStringLiteral(" -> "))));
+        const std::function<void(const QString &)> follow = [&](const QString &module) {
+            if (path.contains(module)) {
+                report(
+                    module,
+                    QStringLiteral("in a circle of %1: %2")
+                        .arg(kind, (path.mid(path.indexOf(module)) << module).join(QStringLiteral(" -> "))));
                 return;
             }
-            if (done.contains(room))
+            if (done.contains(module))
                 return;
-            path << room;
-            const QList<QString> others = included.value(room).keys();
+            path << module;
+            const QList<QString> others = included.value(module).keys();
             for (const QString &other : others)
                 follow(other);
             path.removeLast();
-            done.insert(room);
+            done.insert(module);
         };
-        const QList<QString> rooms = included.keys();
-        for (const QString &room : rooms)
-            follow(room);
+        const QList<QString> modules = included.keys();
+        for (const QString &module : modules)
+            follow(module);
     }
 
     const QString m_root;
     QStringList m_breaches;
-    QMap<QString, Rooms> m_uses;
+    QMap<QString, Modules> m_uses;
     QHash<QString, QStringList> m_includesOf; // by file
-    Includes m_included;                      // among rooms
+    Includes m_included;                      // among modules
     Includes m_keysFolders;                   // among the folders of the Keys modules
     QHash<std::pair<QString, QString>, bool> m_mayReach;
 };

@@ -6,12 +6,12 @@
 
 namespace etcdscope {
 
-/// What the CMakeLists.txt of a room says about it.
-struct RoomFile
+/// What the CMakeLists.txt of a module says about it.
+struct ModuleFile
 {
-    explicit RoomFile(const QString &cmake);
+    explicit ModuleFile(const QString &cmake);
 
-    QStringList uses;      ///< rooms as "core/net" or "ui/keys", also those linked as etcdscope_<name>
+    QStringList uses;      ///< modules by their folder, also those that are linked by their target
     QStringList libraries; ///< everything else that looks like a library: Qt6::Gui, etcdscope_proto, ...
 };
 
