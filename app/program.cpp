@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/program.h"
 
+#include "app/cli/commandline.h"
+#include "app/cli/language.h"
+#include "app/cli/processstart.h"
 #include "app/cli/streams.h"
 #include "app/cli/verbs.h"
-#include "app/common/commandline.h"
-#include "app/common/language.h"
-#include "app/common/processstart.h"
 #include "app/measure/measurement.h"
 #include "app/tabs/linksocket.h"
 #include "app/window/application.h"

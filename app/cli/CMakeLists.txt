@@ -1,10 +1,14 @@
-# The subcommands. tests/checks/layers keeps them free of QtGui.
+# The command line of the window, and the subcommands. tests/checks/layers keeps them free of QtGui.
 etcdscope_module(
   OPTIMISATION low
   SOURCES
   check.cpp
   cliprogram.cpp
   cliprogram.h
+  commandline.cpp
+  commandline.h
+  connectionnames.cpp
+  connectionnames.h
   console.cpp
   console.h
   diff.cpp
@@ -12,6 +16,8 @@ etcdscope_module(
   endpointagreement.h
   exclusions.cpp
   exclusions.h
+  filekind.cpp
+  filekind.h
   find.cpp
   find.h
   findfields.cpp
@@ -27,7 +33,11 @@ etcdscope_module(
   keyinput.h
   keyverbs.cpp
   keyverbs.h
+  language.cpp
+  language.h
   manifests.cpp
+  processstart.cpp
+  processstart.h
   report.cpp
   reportsaving.cpp
   reportsaving.h
@@ -58,12 +68,14 @@ etcdscope_module(
   waloutput.h
   USES
   core/base
+  core/text
   core/values/content
   core/values/preferences
   core/store
   core/client/net
   core/client/snapshot
   core/client/tunnel
+  core/keys/feed
   core/keys/query
   core/keys/search
   core/edit/writes
@@ -80,7 +92,6 @@ etcdscope_module(
   core/analysis/logs
   core/analysis/usage
   ui/text
-  app/common
   LIBRARIES
   OpenSSL::Crypto
   Qt6::Network)

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/cliprogram.h"
 
+#include "app/cli/language.h"
+#include "app/cli/processstart.h"
 #include "app/cli/verbs.h"
-#include "app/common/language.h"
-#include "app/common/processstart.h"
 
 #include <QCoreApplication>
 

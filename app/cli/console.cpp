@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/console.h"
 
+#include "app/cli/processstart.h"
 #include "app/cli/streams.h"
 #include "app/cli/terminal.h"
-#include "app/common/processstart.h"
 #include "core/base/async/onworker.h"
 #include "core/base/printable.h"
 #include "core/base/result.h"

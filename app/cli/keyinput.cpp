@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/keyinput.h"
 
+#include "app/cli/filekind.h"
 #include "app/cli/inputfiles.h"
 #include "app/cli/keyverbs.h"
 #include "app/cli/spool.h"
-#include "app/common/filekind.h"
 #include "core/base/async/onworker.h"
 #include "core/base/files/filepaths.h"
 #include "core/base/printable.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/sourceoptions.h"
 
-#include "app/common/connectionnames.h"
+#include "app/cli/connectionnames.h"
 #include "core/base/error.h"
 #include "core/base/files/filepaths.h"
 #include "core/base/printable.h"

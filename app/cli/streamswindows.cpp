@@ -2,9 +2,9 @@
 #include "app/cli/streamswindows.h"
 
 #ifdef Q_OS_WIN
+#include "app/cli/processstart.h"
 #include "app/cli/streams.h"
 #include "app/cli/terminal.h"
-#include "app/common/processstart.h"
 #include "core/base/error.h"
 
 #include <QRegularExpression>

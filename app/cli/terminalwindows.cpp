@@ -2,8 +2,8 @@
 #include "app/cli/terminal.h"
 
 #ifdef Q_OS_WIN
+#include "app/cli/processstart.h"
 #include "app/cli/streamswindows.h"
-#include "app/common/processstart.h"
 #include "core/base/error.h"
 #include "core/base/result.h"
 #include "core/client/tunnel/sshquestion.h"

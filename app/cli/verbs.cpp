@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/verbs.h"
 
+#include "app/cli/commandline.h"
 #include "app/cli/console.h"
+#include "app/cli/processstart.h"
 #include "app/cli/sourceoptions.h"
 #include "app/cli/streams.h"
 #include "app/cli/terminal.h"
-#include "app/common/commandline.h"
-#include "app/common/processstart.h"
 #include "ui/text/connections/profiletext.h"
 
 #include <QCommandLineParser>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/verbsource.h"
 
+#include "app/cli/connectionnames.h"
 #include "app/cli/console.h"
 #include "app/cli/endpointagreement.h"
+#include "app/cli/filekind.h"
 #include "app/cli/findtext.h"
+#include "app/cli/processstart.h"
 #include "app/cli/spool.h"
 #include "app/cli/terminalsecrets.h"
-#include "app/common/connectionnames.h"
-#include "app/common/filekind.h"
-#include "app/common/processstart.h"
 #include "core/analysis/datadir/lonefile.h"
 #include "core/analysis/datadir/memberfiles.h"
 #include "core/analysis/datadir/snapshotopening.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/connections/healthchecks.h"
 
-#include "app/common/connectionnames.h"
+#include "app/cli/connectionnames.h"
 #include "app/storage/healthstore.h"
 #include "app/storage/workshelf.h"
 #include "core/client/tunnel/tunnelfailure.h"

@@ -9,7 +9,7 @@
 #include <QTimer>
 #include <QUuid>
 
-#include "app/common/connectionnames.h"
+#include "app/cli/connectionnames.h"
 
 class QWidget;
 

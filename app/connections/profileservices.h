@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "app/common/connectionnames.h"
+#include "app/cli/connectionnames.h"
 #include "core/connections/keychain/keychainsecretstore.h"
 #include "core/connections/profiles/memorysecretstore.h"
 #include "core/connections/profiles/profilestore.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/connections/startlist.h"
 
-#include "app/common/connectionnames.h"
-#include "app/common/filekind.h"
+#include "app/cli/connectionnames.h"
+#include "app/cli/filekind.h"
 #include "app/files/recentfiles.h"
 #include "app/storage/workmessages.h"
 #include "core/base/async/background.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "app/common/filekind.h"
+#include "app/cli/filekind.h"
 
 #include <QDateTime>
 #include <QList>

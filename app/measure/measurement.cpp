@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/measure/measurement.h"
 
+#include "app/cli/commandline.h"
 #include "app/cli/streams.h"
-#include "app/common/commandline.h"
 #include "app/measure/keyspart.h"
 #include "app/measure/measuredfolder.h"
 #include "app/measure/measuredsearch.h"

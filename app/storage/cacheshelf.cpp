@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/cacheshelf.h"
 
-#include "app/common/connectionnames.h"
+#include "app/cli/connectionnames.h"
 #include "app/storage/workshelf.h"
 #include "core/analysis/timeline/sessionobservers.h"
 #include "core/analysis/timeline/timelinestore.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/workcleanup.h"
 
-#include "app/common/connectionnames.h"
+#include "app/cli/connectionnames.h"
 #include "app/storage/workmessages.h"
 #include "app/storage/workoffer.h"
 #include "core/connections/profiles/profilestore.h"

@@ -6,7 +6,7 @@
 #include <QString>
 #include <QTimer>
 
-#include "app/common/connectionnames.h"
+#include "app/cli/connectionnames.h"
 
 namespace etcdscope {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/workshelf.h"
 
-#include "app/common/connectionnames.h"
+#include "app/cli/connectionnames.h"
 #include "app/storage/historykeeper.h"
 #include "app/storage/keychainnotice.h"
 #include "app/storage/workoffer.h"

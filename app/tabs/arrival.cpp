@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tabs/arrival.h"
 
-#include "app/common/commandline.h"
+#include "app/cli/commandline.h"
 #include "core/connections/session/session.h"
 #include "core/edit/writes/openkey.h"
 #include "ui/keys/page/keyspaceview.h"

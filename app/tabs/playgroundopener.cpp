@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tabs/playgroundopener.h"
 
-#include "app/common/commandline.h"
+#include "app/cli/commandline.h"
 #include "app/tabs/tabopener.h"
 #include "app/tour/playgroundlauncher.h"
 #include "app/window/commandlinetask.h"

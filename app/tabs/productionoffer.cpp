@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tabs/productionoffer.h"
 
-#include "app/common/connectionnames.h"
+#include "app/cli/connectionnames.h"
 #include "core/analysis/timeline/sessionobservers.h"
 #include "core/connections/session/session.h"
 #include "core/kubernetes/apiserverprefixes.h"

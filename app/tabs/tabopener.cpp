@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tabs/tabopener.h"
 
-#include "app/common/commandline.h"
+#include "app/cli/commandline.h"
 #include "app/connections/profileservices.h"
 #include "app/connections/startlist.h"
 #include "app/storage/cacheshelf.h"

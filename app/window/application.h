@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "app/common/commandline.h"
+#include "app/cli/commandline.h"
 #include "app/window/theme.h"
 #include "core/connections/profiles/secretstore.h"
 

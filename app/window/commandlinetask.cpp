@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/commandlinetask.h"
 
+#include "app/cli/commandline.h"
 #include "app/cli/streams.h"
-#include "app/common/commandline.h"
 #include "app/tabs/arrival.h"
 #include "core/connections/session/session.h"
 #include "ui/window/frame/mainwindow.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/window/programdialogs.h"
 
-#include "app/common/language.h"
+#include "app/cli/language.h"
 #include "core/base/async/background.h"
 #include "core/base/files/fileaccess.h"
 #include "core/base/files/fileclaim.h"

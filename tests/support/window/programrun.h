@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "app/common/commandline.h"
+#include "app/cli/commandline.h"
 #include "app/window/application.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/window/frame/mainwindow.h"

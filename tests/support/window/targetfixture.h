@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "app/common/commandline.h"
+#include "app/cli/commandline.h"
 #include "core/connections/session/session.h"
 #include "core/edit/writes/keyspace.h"
 #include "core/edit/writes/openkey.h"

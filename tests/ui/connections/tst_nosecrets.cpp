@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Runs of the program with secrets, and then a search for them in everything that the runs left behind.
-#include "app/common/commandline.h"
+#include "app/cli/commandline.h"
 #include "app/window/application.h"
 #include "core/edit/writes/openkey.h"
 #include "tests/support/etcdserver.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/common/commandline.h"
+#include "app/cli/commandline.h"
 #include "core/connections/profiles/profilestore.h"
 #include "core/connections/session/session.h"
 #include "core/edit/writes/keyspace.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/common/filekind.h"
+#include "app/cli/filekind.h"
 #include "app/storage/workshelf.h"
 #include "core/models/operationlogmodel.h"
 #include "core/values/content/encryption/encryption.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/common/language.h"
+#include "app/cli/language.h"
 #include "tests/support/window/textfit.h"
 #include "tests/ui/tours/programtour.h"
 

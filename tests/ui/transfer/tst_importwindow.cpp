@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/common/filekind.h"
+#include "app/cli/filekind.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/window/transferfixture.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/common/language.h"
+#include "app/cli/language.h"
 #include "app/tabs/rememberedtabs.h"
 #include "core/keys/feed/indexcache.h"
 #include "tests/support/etcdserver.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/common/language.h"
+#include "app/cli/language.h"
 #include "tests/support/testclass.h"
 #include "tests/support/window/changesfixture.h"
 #include "tests/support/window/programrun.h"

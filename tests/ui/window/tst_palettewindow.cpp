@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/common/language.h"
+#include "app/cli/language.h"
 #include "core/connections/session/session.h"
 #include "core/edit/writes/openkey.h"
 #include "tests/support/etcdserver.h"

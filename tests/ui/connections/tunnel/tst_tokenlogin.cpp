@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/common/connectionnames.h"
+#include "app/cli/connectionnames.h"
 #include "app/connections/healthchecks.h"
 #include "app/storage/healthstore.h"
 #include "app/storage/workshelf.h"

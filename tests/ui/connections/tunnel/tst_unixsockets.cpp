@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/common/commandline.h"
+#include "app/cli/commandline.h"
 #include "core/base/childprocess.h"
 #include "core/client/net/endpoints/endpointcandidates.h"
 #include "core/client/net/endpoints/unixendpoint.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/common/language.h"
+#include "app/cli/language.h"
 #include "core/apps/definitions/apprules.h"
 #include "core/apps/definitions/definitionfiles.h"
 #include "core/transfer/keysource.h"

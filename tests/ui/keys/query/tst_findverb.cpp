@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/cli/connectionnames.h"
 #include "app/cli/sourceoptions.h"
-#include "app/common/connectionnames.h"
 #include "app/storage/workshelf.h"
 #include "core/connections/profiles/profilestore.h"
 #include "core/keys/query/language/querytext.h"

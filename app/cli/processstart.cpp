@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/common/processstart.h"
+#include "app/cli/processstart.h"
 
 #include "app/cli/streams.h"
 #include "core/client/tunnel/askpass.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/common/filekind.h"
+#include "app/cli/filekind.h"
 
 #include "core/analysis/datadir/storedfiles.h"
 #include "core/analysis/logs/logfile.h"

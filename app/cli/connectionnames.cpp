@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/common/connectionnames.h"
+#include "app/cli/connectionnames.h"
 
 #include "core/client/net/endpoints/unixendpoint.h"
 #include "core/connections/session/session.h"
