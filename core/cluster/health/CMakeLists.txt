@@ -1,5 +1,5 @@
 etcdscope_module(
-  OPTIMISATION low
+  OPTIMISATION high
   SOURCES
   causes.cpp
   causes.h
