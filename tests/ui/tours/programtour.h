@@ -54,10 +54,8 @@ protected:
                                  .arg(QLatin1String(QTest::currentDataTag()))
                                  .arg(m_views, 3, 10, QChar(u'0'))
                                  .arg(view);
-        if (const QDir folder(qEnvironmentVariable("ETCDSCOPE_PICTURES")); folder.isAbsolute()) {
-            waitUntilIdle();
+        if (const QDir folder(qEnvironmentVariable("ETCDSCOPE_PICTURES")); folder.isAbsolute())
             window.grab().save(folder.filePath(name));
-        }
     }
 
     void tour(ThemeChoice theme)
@@ -446,6 +444,7 @@ protected:
 
     void look(const QByteArray &view)
     {
+        waitUntilIdle(); // or an answer could change the view while it is examined
         settle();
         QWidget *const window = front();
         if (window->inherits("QFileDialog")) // the desktop's

@@ -221,7 +221,8 @@ private slots:
         for (const Place &place : m_places) {
             QCOMPARE(requestsInWal(place.server, place.begin), QStringList());
             QCOMPARE(committedEntries(place.server), place.begin);
-            QVERIFY2(place.w->view->summary().state.contains(u"live"), place.name);
+            const auto state = [&place] { return place.w->view->summary().state.toUtf8(); };
+            QVERIFY2(Claim::ofText("the state", state, "live"), place.name);
         }
     }
 
