@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/cli/language.h"
+#include "core/values/preferences/preferences.h"
+#include "tests/support/keysaccess.h"
 #include "tests/support/testclass.h"
 #include "tests/support/window/changesfixture.h"
 #include "tests/support/window/programrun.h"

@@ -2,6 +2,7 @@
 #include "app/cli/language.h"
 #include "core/connections/session/session.h"
 #include "core/edit/writes/openkey.h"
+#include "core/values/preferences/preferences.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/testclass.h"
