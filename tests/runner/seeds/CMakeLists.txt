@@ -24,3 +24,6 @@ etcdscope_replay_seed(tst_randomwalk 48163 ui "${CMAKE_COMMAND}" -E env ETCDSCOP
 # An alias without an anchor is a name, and an inline table has a line break.
 etcdscope_replay_seed(syntax_agreement 616471 unit /usr/bin/python3 -B
                       "${CMAKE_SOURCE_DIR}/tests/unit/values/validation/agreement.py" $<TARGET_FILE:validate_cases>)
+# Both sides add a member after a list, and the diff puts their versions into two conflicts.
+etcdscope_replay_seed(tst_textmerge 418207 unit $<TARGET_FILE:test_values> tst_textmerge
+                      "pythonAgreesWithSeededMerges:json by its key")

@@ -8,6 +8,8 @@
 #include "core/values/content/textconversion.h"
 #include "core/values/kubernetes/valuemarks.h"
 
+#include <QSet>
+
 #include <algorithm>
 #include <array>
 
@@ -51,6 +53,50 @@ std::optional<ThreeVersions> withMembersMerged(const ThreeVersions &values, cons
         merged[size_t(side)] = encoded.bytes;
     }
     return merged;
+}
+
+/// The starts of the lines that name a member, with their indentation: those that only mine has in this
+/// chunk, and those that only theirs has.
+std::array<QSet<QByteArrayView>, 2> membersOfOneSide(const Merge &merge, const MergeChunk &chunk)
+{
+    const auto membersIn = [](const MergeText &text, LineRange range) {
+        QSet<QByteArrayView> members;
+        for (qsizetype i = range.first; i < range.end(); ++i) {
+            if (const qsizetype end = text.line(i).indexOf("\":"); end >= 0)
+                members += text.line(i).first(end);
+        }
+        return members;
+    };
+    const QSet<QByteArrayView> mine = membersIn(merge.mine, chunk.mine);
+    const QSet<QByteArrayView> theirs = membersIn(merge.theirs, chunk.theirs);
+    return {mine - theirs, theirs - mine};
+}
+
+/// Lines such as "]," look alike, so a diff can put my version of a member into one conflict and theirs into
+/// the next. The user could then accept both, or neither. This joins such conflicts.
+Merge withOneConflictPerMember(Merge merge)
+{
+    QList<MergeChunk> chunks;
+    qsizetype previous = -1; // the last conflict in `chunks`
+    std::array<QSet<QByteArrayView>, 2> before;
+    for (MergeChunk chunk : std::as_const(merge.chunks)) {
+        if (chunk.kind == MergeKind::Conflict) {
+            auto members = membersOfOneSide(merge, chunk);
+            if (before[0].intersects(members[1]) || before[1].intersects(members[0])) {
+                for (const auto side : {&MergeChunk::base, &MergeChunk::mine, &MergeChunk::theirs}) {
+                    const qsizetype first = (chunks[previous].*side).first;
+                    chunk.*side = {first, (chunk.*side).end() - first};
+                }
+                chunks.resize(previous);
+                --merge.conflicts;
+            }
+            before = std::move(members);
+            previous = chunks.size();
+        }
+        chunks += chunk;
+    }
+    merge.chunks = std::move(chunks);
+    return merge;
 }
 
 Conflicts opaqueConflicts(const ThreeVersions &values)
@@ -105,7 +151,7 @@ Conflicts findConflicts(const QByteArray &base, const QByteArray &mine, const QB
     found.merge = members || !isText ? mergeOf(texts[0], texts[1], texts[2])
                                      : mergeTexts(texts[0], texts[1], texts[2], used);
     if (members)
-        found.merge = withChangesAsConflicts(std::move(found.merge));
+        found.merge = withOneConflictPerMember(withChangesAsConflicts(std::move(found.merge)));
     if (!automatic.isWhole && found.merge.conflicts == 0) // the text shows no conflict: choose a whole side
         return opaqueConflicts(values);
     found.mergedChanges = int(std::ranges::count_if(automatic.shown.chunks, [](const MergeChunk &chunk) {

@@ -72,6 +72,20 @@ private slots:
         QVERIFY2(verdict == "ok\n", verdict.constData());
     }
 
+    void aMemberThatBothSidesAddIsOneConflict()
+    {
+        const auto text = [](const char *members) {
+            return QJsonDocument::fromJson(QByteArray(R"({"a": [3, 13], "z": 1)") + members + '}').toJson();
+        };
+        const QByteArray list = text(R"(, "port": [1, 11])");
+        const QByteArray number = text(R"(, "port": 3)");
+        for (const Conflicts &found : {findConflicts(text(""), list, number, {.key = "/app.json"}),
+                                       findConflicts(text(""), number, list, {.key = "/app.json"})}) {
+            QCOMPARE(found.merge.conflicts, 1);
+            QCOMPARE(resolved(found, {Choice::Theirs, Choice::Mine}).count("port"), 1);
+        }
+    }
+
     void commentsAndLayoutStay_data()
     {
         QTest::addColumn<QByteArrayList>("texts"); // base, mine, theirs, merged
