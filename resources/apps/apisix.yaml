@@ -1,6 +1,7 @@
-# From the source of APISIX 3.18 (schema_def.lua, init.lua, admin/, plugins/). Not tried with the program.
+# From the source of APISIX 3.21 (schema_def.lua, init.lua, admin/, plugins/). Not tried with the program.
 version: 1
 name: APISIX
+app-version: "3.21"
 recognize:
   - keys: [routes/, upstreams/]
     where: "@value = init_dir"
@@ -30,30 +31,153 @@ objects:
       Enabled: same(first(status, 1), 1)
       Plugins: names(plugins)
     closed: true
-    known: [id, name, desc, labels, create_time, update_time, methods, host, hosts, remote_addr, remote_addrs, timeout, vars,
-            filter_func, script, script_id, plugins, enable_websocket]
+    known: script_id
     fields:
-      uri: string
-      uris: list
+      id: &id
+        type: [string, integer]
+        pattern: '^[a-zA-Z0-9_.-]{1,64}$'
+        message: An ID has up to 64 letters, digits, dots, hyphens and underscores.
+      name: &name {type: string, pattern: '(?s)^.{1,256}$', message: A name has 1 to 256 characters.}
+      desc: &description {type: string, pattern: '(?s)^.{0,256}$', message: A description has at most 256 characters.}
+      labels: &labels
+        type: object
+        fields:
+          "*": {type: string, pattern: '^\S{1,256}$', message: A label has 1 to 256 characters and no whitespace.}
+      create_time: integer
+      update_time: integer
+      uri: {type: string, pattern: '.'}
+      uris: &texts {type: list, fields: {"*": string}}
+      methods:
+        type: list
+        fields:
+          "*": &method {type: string, allowed: [GET, POST, PUT, DELETE, PATCH, HEAD, OPTIONS, CONNECT, TRACE, PURGE]}
+      host: &host
+        type: string
+        pattern: '^(\*|\*?[0-9a-zA-Z._:\[\]-]+)$'
+        message: A host is a name or an address, without a scheme, a path or whitespace.
+      hosts: &hosts {type: list, fields: {"*": *host}}
+      remote_addr: &address
+        type: string
+        pattern: '^(((25[0-5]|2[0-4]\d|1?\d?\d)(\.(?=\d)|(?![.\d]))){4}(/([12]?\d|3[0-2]))?|[0-9a-fA-F]{0,4}:[0-9a-fA-F:.]+(/\d{1,3})?)$'
+        message: The value must be an IP address or a CIDR range.
+      remote_addrs: {type: list, fields: {"*": *address}}
+      timeout: &timeout
+        type: object
+        fields:
+          connect: &seconds {type: number, required: true, pattern: '^[0.]*[1-9]', message: A timeout must be above 0.}
+          send: *seconds
+          read: *seconds
+      vars: list
+      filter_func: {type: string, pattern: '^function', message: filter_func must begin with the word function.}
+      script: string
+      enable_websocket: boolean
       priority: integer
       status: {type: integer, allowed: [0, 1]}
       upstream_id: {type: [string, integer], refers: upstreams, effect: APISIX answers 502 for the route.}
       service_id: {type: [string, integer], refers: services, effect: APISIX answers 404 for the route.}
       plugin_config_id: {type: [string, integer], refers: pluginConfigs, effect: APISIX answers 503 for the route.}
-      plugins.traffic-split.rules.*.weighted_upstreams.*:
+      plugins: &plugins
+        type: object
         fields:
-          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
-          upstream.tls.client_cert_id: {refers: certificates}
-      plugins.grpc-transcode.proto_id: {refers: protos, effect: APISIX does not transcode the requests.}
-      plugins.*.anonymous_consumer: {refers: consumers, effect: APISIX answers 401 to requests without credentials.}
-      plugins.multi-auth.auth_plugins.*.*.anonymous_consumer: {refers: consumers}
-      upstream:
+          traffic-split.rules.*.weighted_upstreams.*:
+            fields:
+              upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
+              upstream.tls.client_cert_id: {refers: certificates}
+          grpc-transcode.proto_id: {refers: protos, effect: APISIX does not transcode the requests.}
+          "*.anonymous_consumer": {refers: consumers, effect: APISIX answers 401 to requests without credentials.}
+          multi-auth.auth_plugins.*.*.anonymous_consumer: {refers: consumers}
+      upstream: &upstream
         type: object
         closed: true
-        known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, keepalive_pool,
-                type, checks, hash_on, key, scheme, discovery_type, discovery_args, pass_host, upstream_host, service_name]
-        fields:
-          tls.client_cert_id: {refers: certificates, effect: APISIX answers 502 for the routes of this upstream.}
+        fields: &upstreamFields
+          id: *id
+          name: *name
+          desc: *description
+          labels: *labels
+          create_time: integer
+          update_time: integer
+          # A map of addresses to weights, or a list.
+          nodes:
+            type: [object, list]
+            fields:
+              "*": &count {type: integer, min: 0}
+              "0":
+                type: object
+                fields:
+                  host: *host
+                  port: &port {type: integer, min: 1, max: 65535}
+                  weight: {type: integer, min: 0, required: true}
+                  priority: integer
+                  metadata: object
+          nodes.0.host: {required: true}
+          warm_up_conf:
+            type: object
+            closed: true
+            fields:
+              slow_start_time_seconds: {type: integer, min: 1, required: true}
+              min_weight_percent: {type: integer, min: 1, max: 100, required: true}
+              interval: &positive {type: integer, min: 1}
+              aggression: {type: number, min: 0.01}
+              startup_grace_period_seconds: *count
+          retries: *count
+          retry_timeout: {type: number, min: 0}
+          timeout: *timeout
+          tls:
+            type: object
+            fields:
+              client_cert_id:
+                {type: [string, integer], refers: certificates, effect: APISIX answers 502 for the routes of this upstream.}
+              client_cert: string
+              client_key: string
+              verify: boolean
+              ca_certs: *texts
+          keepalive_pool:
+            type: object
+            fields: {size: *positive, idle_timeout: {type: number, min: 0}, requests: *positive}
+          type: string
+          checks:
+            type: object
+            fields:
+              active:
+                type: object
+                required: true
+                fields:
+                  type: &checkType {type: string, allowed: [http, https, tcp]}
+                  timeout: number
+                  concurrency: integer
+                  host: *host
+                  port: *port
+                  http_method: *method
+                  http_path: string
+                  http_req_body: string
+                  https_verify_certificate: boolean
+                  req_headers: *texts
+                  healthy.interval: *positive
+                  healthy.http_statuses: &statuses {type: list, fields: {"*": {type: integer, min: 200, max: 599}}}
+                  healthy.successes: &activeCount {type: integer, min: 1, max: 254}
+                  unhealthy.interval: *positive
+                  unhealthy.http_statuses: *statuses
+                  unhealthy.http_failures: *activeCount
+                  unhealthy.tcp_failures: *activeCount
+                  unhealthy.timeouts: *activeCount
+              passive:
+                type: object
+                fields:
+                  type: *checkType
+                  healthy.http_statuses: *statuses
+                  healthy.successes: &passiveCount {type: integer, min: 0, max: 254}
+                  unhealthy.http_statuses: *statuses
+                  unhealthy.http_failures: *passiveCount
+                  unhealthy.tcp_failures: *passiveCount
+                  unhealthy.timeouts: *passiveCount
+          hash_on: {type: string, allowed: [vars, header, cookie, consumer, vars_combinations]}
+          key: string
+          scheme: {allowed: [grpc, grpcs, http, https, tcp, tls, udp, kafka, ws, wss]}
+          discovery_type: string
+          discovery_args: {type: object, fields: {namespace_id: string, group_name: string, cluster_ids: *texts}}
+          pass_host: {type: string, allowed: [pass, node, rewrite]}
+          upstream_host: *host
+          service_name: *name
     compute:
       firstPlugin: names(plugins)
       serviceField: names(other(service_id, @value))
@@ -72,9 +196,30 @@ objects:
           and ((has plugins and not has service_id) or (has serviceField and not has serviceHandler))
         message: The route has no upstream and no plugin, also not through a service.
         effect: APISIX answers 503 for the route, unless a global rule handles it.
-      - when: has upstream and not has upstream.nodes and not (has upstream.service_name and has upstream.discovery_type)
+      - &upstreamRule
+        when: >
+          has upstream and ((has upstream.nodes and has upstream.service_name and has upstream.discovery_type)
+          or (not has upstream.nodes and not (has upstream.service_name and has upstream.discovery_type)))
         field: upstream
-        message: An upstream needs nodes, or service_name with discovery_type.
+        message: An upstream needs either nodes, or service_name with discovery_type.
+        effect: APISIX keeps the old value until it restarts, and then drops it.
+      - &tlsRule
+        when: >
+          (has upstream.tls.client_cert and (has upstream.tls.client_cert_id or not has upstream.tls.client_key))
+          or (has upstream.tls.client_key and not has upstream.tls.client_cert)
+        message: tls takes either client_cert with client_key, or client_cert_id.
+        effect: APISIX keeps the old value until it restarts, and then drops it.
+      - when: has host and has hosts
+        field: hosts
+        message: A route takes either host or hosts.
+        effect: APISIX keeps the old value until it restarts, and then drops it.
+      - when: has remote_addr and has remote_addrs
+        field: remote_addrs
+        message: A route takes either remote_addr or remote_addrs.
+        effect: APISIX keeps the old value until it restarts, and then drops it.
+      - when: has script and (has plugins or has plugin_config_id)
+        field: script
+        message: A route with a script takes neither plugins nor plugin_config_id.
         effect: APISIX keeps the old value until it restarts, and then drops it.
     secrets: [plugins.*.client_secret, plugins.*.redis_password, upstream.tls.client_key]
   upstreams:
@@ -91,13 +236,17 @@ objects:
       Nodes: first(nodes.host, names(nodes), service_name)
       Used By: users()
     closed: true
-    known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, keepalive_pool,
-            type, checks, hash_on, key, scheme, discovery_type, discovery_args, pass_host, upstream_host, service_name]
-    fields:
-      tls.client_cert_id: {refers: certificates, effect: APISIX answers 502 for the routes of this upstream.}
+    fields: *upstreamFields
     rules:
-      - when: not has nodes and not (has service_name and has discovery_type)
-        message: An upstream needs nodes, or service_name with discovery_type.
+      - when: >
+          (has nodes and has service_name and has discovery_type)
+          or (not has nodes and not (has service_name and has discovery_type))
+        message: An upstream needs either nodes, or service_name with discovery_type.
+        effect: APISIX keeps the old value until it restarts, and then drops it.
+      - when: >
+          (has tls.client_cert and (has tls.client_cert_id or not has tls.client_key))
+          or (has tls.client_key and not has tls.client_cert)
+        message: tls takes either client_cert with client_key, or client_cert_id.
         effect: APISIX keeps the old value until it restarts, and then drops it.
     secrets: tls.client_key
   services:
@@ -114,28 +263,22 @@ objects:
       Plugins: names(plugins)
       Used By: users()
     closed: true
-    known: [id, name, desc, labels, create_time, update_time, plugins, script, enable_websocket, hosts]
     fields:
+      id: *id
+      name: *name
+      desc: *description
+      labels: *labels
+      create_time: integer
+      update_time: integer
+      script: string
+      enable_websocket: boolean
+      hosts: *hosts
       upstream_id: {type: [string, integer], refers: upstreams, effect: APISIX answers 502 for the route.}
-      plugins.traffic-split.rules.*.weighted_upstreams.*:
-        fields:
-          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
-          upstream.tls.client_cert_id: {refers: certificates}
-      plugins.grpc-transcode.proto_id: {refers: protos, effect: APISIX does not transcode the requests.}
-      plugins.*.anonymous_consumer: {refers: consumers, effect: APISIX answers 401 to requests without credentials.}
-      plugins.multi-auth.auth_plugins.*.*.anonymous_consumer: {refers: consumers}
-      upstream:
-        type: object
-        closed: true
-        known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, keepalive_pool,
-                type, checks, hash_on, key, scheme, discovery_type, discovery_args, pass_host, upstream_host, service_name]
-        fields:
-          tls.client_cert_id: {refers: certificates, effect: APISIX answers 502 for the routes of this upstream.}
+      plugins: *plugins
+      upstream: *upstream
     rules:
-      - when: has upstream and not has upstream.nodes and not (has upstream.service_name and has upstream.discovery_type)
-        field: upstream
-        message: An upstream needs nodes, or service_name with discovery_type.
-        effect: APISIX keeps the old value until it restarts, and then drops it.
+      - *upstreamRule
+      - *tlsRule
     secrets: [plugins.*.client_secret, plugins.*.redis_password, upstream.tls.client_key]
   consumers:
     path: consumers/*
@@ -149,16 +292,10 @@ objects:
       Group: group_id
       Plugins: names(plugins)
     closed: true
-    known: [id, username, desc, labels, create_time, update_time, plugins]
+    known: [id, username, desc, labels, create_time, update_time]
     fields:
       group_id: {type: [string, integer], refers: consumerGroups, effect: APISIX answers 503 for the consumer.}
-      plugins.traffic-split.rules.*.weighted_upstreams.*:
-        fields:
-          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
-          upstream.tls.client_cert_id: {refers: certificates}
-      plugins.grpc-transcode.proto_id: {refers: protos, effect: APISIX does not transcode the requests.}
-      plugins.*.anonymous_consumer: {refers: consumers, effect: APISIX answers 401 to requests without credentials.}
-      plugins.multi-auth.auth_plugins.*.*.anonymous_consumer: {refers: consumers}
+      plugins: *plugins
     secrets: [plugins.key-auth.key, plugins.basic-auth.password, plugins.jwt-auth.secret, plugins.hmac-auth.secret_key,
               plugins.*.client_secret, plugins.*.redis_password]
   credentials:
@@ -187,38 +324,20 @@ objects:
     noun: Plugin configuration
     format: json
     fields:
-      plugins.traffic-split.rules.*.weighted_upstreams.*:
-        fields:
-          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
-          upstream.tls.client_cert_id: {refers: certificates}
-      plugins.grpc-transcode.proto_id: {refers: protos, effect: APISIX does not transcode the requests.}
-      plugins.*.anonymous_consumer: {refers: consumers, effect: APISIX answers 401 to requests without credentials.}
-      plugins.multi-auth.auth_plugins.*.*.anonymous_consumer: {refers: consumers}
+      plugins: *plugins
     secrets: [plugins.*.client_secret, plugins.*.redis_password]
   consumerGroups:
     path: consumer_groups/*
     noun: Consumer group
     format: json
     fields:
-      plugins.traffic-split.rules.*.weighted_upstreams.*:
-        fields:
-          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
-          upstream.tls.client_cert_id: {refers: certificates}
-      plugins.grpc-transcode.proto_id: {refers: protos, effect: APISIX does not transcode the requests.}
-      plugins.*.anonymous_consumer: {refers: consumers, effect: APISIX answers 401 to requests without credentials.}
-      plugins.multi-auth.auth_plugins.*.*.anonymous_consumer: {refers: consumers}
+      plugins: *plugins
     secrets: [plugins.*.client_secret, plugins.*.redis_password]
   globalRules:
     path: global_rules/*
     format: json
     fields:
-      plugins.traffic-split.rules.*.weighted_upstreams.*:
-        fields:
-          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
-          upstream.tls.client_cert_id: {refers: certificates}
-      plugins.grpc-transcode.proto_id: {refers: protos, effect: APISIX does not transcode the requests.}
-      plugins.*.anonymous_consumer: {refers: consumers, effect: APISIX answers 401 to requests without credentials.}
-      plugins.multi-auth.auth_plugins.*.*.anonymous_consumer: {refers: consumers}
+      plugins: *plugins
     secrets: [plugins.*.client_secret, plugins.*.redis_password]
   streamRoutes:
     path: stream_routes/*
@@ -228,20 +347,9 @@ objects:
       upstream_id: {refers: upstreams}
       service_id: {refers: services}
       protocol.superior_id: {refers: streamRoutes}
-      plugins.traffic-split.rules.*.weighted_upstreams.*:
-        fields:
-          upstream_id: {refers: upstreams, effect: APISIX fails the requests that this rule of traffic-split matches.}
-          upstream.tls.client_cert_id: {refers: certificates}
-      upstream:
-        type: object
-        closed: true
-        known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, keepalive_pool,
-                type, checks, hash_on, key, scheme, discovery_type, discovery_args, pass_host, upstream_host, service_name]
-        fields:
-          tls.client_cert_id: {refers: certificates, effect: APISIX answers 502 for the routes of this upstream.}
+      plugins: *plugins
+      upstream: *upstream
     rules:
-      - when: has upstream and not has upstream.nodes and not (has upstream.service_name and has upstream.discovery_type)
-        field: upstream
-        message: An upstream needs nodes, or service_name with discovery_type.
-        effect: APISIX keeps the old value until it restarts, and then drops it.
+      - *upstreamRule
+      - *tlsRule
     secrets: upstream.tls.client_key

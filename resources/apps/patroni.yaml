@@ -9,6 +9,35 @@ recognize:
     where: '@value matches "^\d{15,}$"'
   - keys: [config, members/*]
     where: has loop_wait or has retry_timeout or has postgresql
+folder:
+  count:
+    members: members
+    leaders: leader
+    successors:
+      of: members
+      where: >
+        not isLeader = true and state matches "^(running|streaming)$" and not spareLag < 0
+        and not tags.nofailover matches "(?i)^(true|on|yes|1)$" and not tags.failover_priority < 1
+        and not (timelinesBehind > 0 and checksTimeline matches "(?i)^(true|on|yes|1)$")
+  compute:
+    pause: other(config, pause)
+    synchronousMode: other(config, synchronous_mode)
+    synchronousStandby: other(sync, sync_standby)
+  rules:
+    - when: members = 0
+      message: The cluster has no members.
+      effect: Patroni is stopped on every node, or cannot reach etcd.
+    - when: members > 0 and leaders = 0
+      message: The cluster has no leader.
+      effect: No member may be the primary until one is elected.
+    - when: >
+        members > 0 and (successors = 0
+        or (synchronousMode matches "(?i)^(true|on|yes|1|quorum)$" and not synchronousStandby matches "."))
+      message: No replica could take over.
+      effect: There is no automatic failover if the primary fails.
+    - when: pause matches "(?i)^(true|on|yes|1)$"
+      message: The cluster is paused.
+      effect: There is no automatic failover until patronictl resume.
 objects:
   members:
     path: members/*
@@ -27,6 +56,19 @@ objects:
     compute:
       # A member may report a newer position than the leader has, which is no negative lag.
       lag: max(0, difference(other(status, optime), xlog_location))
+      spareLag: difference(first(other(config, maximum_lag_on_failover), 1048576), lag)
+      isLeader: same(@name, other(leader, @value))
+      timelinesBehind: difference(other(leader, timeline), timeline)
+      checksTimeline: other(config, check_timeline)
+    rules:
+      - when: spareLag < 0 and not isLeader = true and not tags.nofailover matches "(?i)^(true|on|yes|1)$"
+        field: xlog_location
+        message: The replica lags by more than maximum_lag_on_failover.
+        effect: It cannot take over.
+      - when: timelinesBehind > 0
+        field: timeline
+        message: The replica is on an older timeline than the leader.
+        effect: If it stays there, it needs pg_rewind or patronictl reinit.
   leader:
     path: leader
     format: text

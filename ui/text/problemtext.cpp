@@ -113,6 +113,11 @@ QString ProblemText::appCauseSentence(const Problem &problem)
     case Cause::MissingField:
         return tr("%1 is missing.").arg(field);
     case Cause::UnknownField:
+        if (problem.kind == Problem::Kind::NotChecked)
+            return tr("Not checked: %1 %2 has no field “%3”, but a later version may.")
+                .arg(app.app, app.detail, problem.field.isEmpty() ? QStringLiteral("…") : problem.field);
+        if (!app.detail.isEmpty() && !problem.field.isEmpty())
+            return withHint(tr("%1 %2 has no field “%3”.").arg(app.app, app.detail, problem.field));
         return withHint(problem.field.isEmpty() ? tr("Unknown field.")
                                                 : tr("Unknown field “%1”.").arg(problem.field));
     case Cause::NotAllowed:
@@ -179,6 +184,8 @@ QString ProblemText::causeSentence(const Problem &problem)
     case Problem::Kind::Whitespace:
         return whitespaceSentence(problem);
     case Problem::Kind::InvisibleCharacter:
+        if (problem.character == U'\u00a0')
+            return tr("A no-break space (U+00A0), which looks like a space.");
         return tr("Invisible character U+%1.")
             .arg(QString::number(problem.character, 16).toUpper().rightJustified(4, u'0'));
     case Problem::Kind::SmartQuotes:
@@ -189,8 +196,8 @@ QString ProblemText::causeSentence(const Problem &problem)
     case Problem::Kind::LostLease:
         return tr("This key had a lease or a TTL. Without one it will never expire.");
     case Problem::Kind::NotChecked:
-        return problem.app.cause == AppFinding::Cause::Unread ? appCauseSentence(problem)
-                                                              : notCheckedSentence(problem);
+        return problem.app.cause == AppFinding::Cause::None ? notCheckedSentence(problem)
+                                                            : appCauseSentence(problem);
     }
     return {};
 }

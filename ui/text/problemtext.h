@@ -28,9 +28,10 @@ public:
 
     /// Translates a text from a built-in app definition. Any other text is returned unchanged.
     [[nodiscard]] static QString appText(const QString &text);
+    /// sentence() without the effect that an app definition adds.
+    [[nodiscard]] static QString causeSentence(const Problem &problem);
 
 private:
-    [[nodiscard]] static QString causeSentence(const Problem &problem);
     [[nodiscard]] static QString appCauseSentence(const Problem &problem);
     [[nodiscard]] static QString expectedTypesText(const QString &names);
     [[nodiscard]] static QString typeName(Problem::Type type);

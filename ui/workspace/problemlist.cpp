@@ -85,7 +85,8 @@ void ProblemList::enableIgnoreMenu(Preferences &preferences, char separator)
 QString ProblemList::rowText(const ProblemReport::Row &row) const
 {
     const QString sentence = ProblemText::sentence(row.problem);
-    const bool namesKey = m_mode == Mode::ManyKeys || (m_mode != Mode::OneKey && row.key != m_key);
+    const bool namesKey =
+        !row.key.isEmpty() && (m_mode == Mode::ManyKeys || (m_mode != Mode::OneKey && row.key != m_key));
     return namesKey ? tr("%1: %2").arg(printable(row.key.mid(m_folder.size()).right(120)), sentence)
                     : sentence;
 }
@@ -165,7 +166,7 @@ QWidget *ProblemList::makeRow(qsizetype index)
     if (problem.fix && m_mode == Mode::Stored)
         addLink("ProblemStage", tr("Stage Fix"),
                 [this](const auto &one) { emit stageRequested(one.key, *one.problem.fix); });
-    if (m_mode >= Mode::Stored)
+    if (m_mode >= Mode::Stored && !key.isEmpty())
         addLink("ProblemOpen", tr("Open Key"), [this](const auto &one) { emit openKeyRequested(one.key); });
     const QString place = m_mode >= Mode::Stored ? QString() : ProblemText::locationText(problem);
     if (!place.isEmpty() && m_mode <= Mode::ReadOnlyEditor)

@@ -53,11 +53,10 @@ public:
         forEachObject([this](AppObject &object) {
             addComputedFields(object);
             applyRules(object);
-            std::erase_if(object.problems, [this](const AppProblem &one) {
-                return m_rules.ruleOf(one.spot.key)
-                    .encoding.ignoredChecks.contains(checkId(one.problem.kind));
-            });
+            dropIgnoredProblems(object);
         });
+        if (m_analysis.keys.unread.isEmpty() && !m_analysis.keys.entries.empty())
+            judgeFolder();
     }
 
 private:
@@ -178,6 +177,38 @@ private:
         }
     }
 
+    void dropIgnoredProblems(AppObject &object) const
+    {
+        std::erase_if(object.problems, [this](const AppProblem &one) {
+            return m_rules.ruleOf(one.spot.key).encoding.ignoredChecks.contains(checkId(one.problem.kind));
+        });
+    }
+
+    /// Treats the app's folder as one more object, whose fields are the counts.
+    void judgeFolder()
+    {
+        const QByteArray &root = m_analysis.installation.root;
+        AppObject folder{.type = &m_definition.folder,
+                         .path = root,
+                         .id = root.chopped(1).split('/').constLast(),
+                         .entries = {0},
+                         .value = {.encoding = {"json"}, .datum = {Datum::Kind::Map}}};
+        for (const AppCount &count : m_definition.counts) {
+            const AppObjectType *const type = m_definition.type(count.type);
+            QueryMatcher where(count.where.value_or(Query()), FormatRules());
+            qint64 number = 0;
+            forEachObject([&](const AppObject &object) {
+                if (object.type == type && (!count.where || m_analysis.matchesCondition(where, object)))
+                    ++number;
+            });
+            folder.value.datum.add(Datum::ofText(count.name), Datum::ofText(QByteArray::number(number)));
+        }
+        addComputedFields(folder);
+        applyRules(folder);
+        dropIgnoredProblems(folder);
+        m_analysis.folderProblems = std::move(folder.problems);
+    }
+
     AppAnalysis &m_analysis;
     const AppDefinition &m_definition;
     const FormatRules &m_rules;
@@ -227,6 +258,20 @@ const AppObject *AppAnalysis::objectOf(const QByteArray &key) const
             return &*at;
     }
     return nullptr;
+}
+
+bool AppAnalysis::hasChecked(const QByteArray &folder) const
+{
+    const auto isChecked = [&folder](const AppObject &object) {
+        const AppObjectType &type = *object.type;
+        const AppField &value = type.value;
+        const bool hasRules = !type.rules.empty() || !value.fields.empty() || value.types != 0 ||
+                              value.pattern || value.reference || !value.allowed.isEmpty() || value.min ||
+                              value.max;
+        return hasRules && object.path.startsWith(folder);
+    };
+    return (!installation.definition->folder.rules.empty() && keys.unread.isEmpty()) ||
+           std::ranges::any_of(objects, isChecked);
 }
 
 QByteArray AppAnalysis::targetOf(const AppReference &reference) const

@@ -74,6 +74,9 @@ struct AppAnalysis
     AppInstallation installation = {};
     AppKeys keys = {};
     std::vector<AppObject> objects = {}; ///< in byte order
+    /// What is wrong with the app as a whole, such as a missing leader; empty while some keys are unread.
+    /// They are placed at the app's first key, but are no fault of its value, so they never stop a write.
+    std::vector<AppProblem> folderProblems = {};
 
     /// Builds the analysis in about 5 microseconds per key; call it on a worker. A large result is also freed
     /// on a worker. If `isCancelled` becomes true, the result is incomplete.
@@ -83,6 +86,8 @@ struct AppAnalysis
 
     /// Returns the object that contains the key or folder `key`; null if there is none.
     [[nodiscard]] const AppObject *objectOf(const QByteArray &key) const;
+    /// Whether the definition has checked anything in `folder`. If not, a lack of problems means nothing.
+    [[nodiscard]] bool hasChecked(const QByteArray &folder) const;
     /// The key or the folder that a reference leads to; empty unless it is Found.
     [[nodiscard]] QByteArray targetOf(const AppReference &reference) const;
     /// Whether `condition` is true for `object`. In the condition, `@key` is relative to the app's folder.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/apps/definitions/appchanges.h"
 
+#include "core/values/validation/validator.h"
+
 #include <algorithm>
 
 namespace etcdscope {
@@ -24,6 +26,13 @@ bool refersTo(const AppField &field, const QByteArray &type)
     return (field.reference && field.reference->target == type) ||
            std::ranges::any_of(field.fields,
                                [&type](const AppField &member) { return refersTo(member, type); });
+}
+
+bool knowsName(const AppField &field, const QByteArray &name)
+{
+    return field.name == name || std::ranges::any_of(field.fields, [&name](const AppField &member) {
+               return knowsName(member, name);
+           });
 }
 
 class ChangeJudge final
@@ -110,6 +119,19 @@ private:
         if (!m_after.keys.unread.within(KeyRange::prefix(object.path)).isEmpty() &&
             object.type->path.isFolder)
             addUnreadProblem(firstKey(m_after, object));
+        if (former && !object.type->path.isFolder && !object.type->value.fields.empty())
+            excuseKnownNames(m_after.keys.entries[object.entries.front()],
+                             m_before.keys.entries[former->entries.front()], *object.type);
+    }
+
+    /// The validator takes a new name that resembles a previous one for a typo, also if it corrects one.
+    void excuseKnownNames(const Entry &entry, const Entry &former, const AppObjectType &type)
+    {
+        const Encoding encoding = m_rules.ruleOf(entry.key).encoding;
+        for (const Problem &problem : validate({entry.value, encoding, former.value}).problems) {
+            if (problem.kind == Problem::Kind::NearMissName && knowsName(type.value, problem.field.toUtf8()))
+                m_problems[entry.key] += {.kind = problem.kind, .field = problem.field, .isNew = false};
+        }
     }
 
     /// Reports the references of `object` that the changes break. Returns those whose target was removed.

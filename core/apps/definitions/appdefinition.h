@@ -100,13 +100,27 @@ struct AppShape
     std::optional<Query> where = {};   ///< a condition that one sampled key matching `keys[0]` must meet
 };
 
+/// A number that the rules for an app's folder can use: how many objects of one type meet a condition.
+struct AppCount
+{
+    QByteArray name = {};
+    QByteArray type = {};            ///< the id of an AppObjectType
+    std::optional<Query> where = {}; ///< unset = all of them
+};
+
 struct AppDefinition
 {
     QString name = {};
-    QString file = {};        ///< empty = built in
+    QString file = {}; ///< empty = built in
+    /// The release of the app that the definition describes. If it is set, a field that a closed map does not
+    /// know may be from a later release, so only a near miss is a problem.
+    QString appVersion = {};
     bool ignoresCase = false; ///< applies to the literal parts of paths, and to field names
     std::vector<AppShape> shapes = {};
     std::vector<AppObjectType> types = {}; ///< a key belongs to the first type whose path matches
+    /// The `computed` fields and the `rules` that judge the app's folder as a whole. `counts` are its fields.
+    AppObjectType folder = {};
+    std::vector<AppCount> counts = {};
 
     [[nodiscard]] const AppObjectType *type(QByteArrayView id) const;
 };

@@ -273,6 +273,9 @@ private:
         Problem &problem =
             addProblem(problemAtPart(part), Cause::WrongType,
                        m_type.effect.isEmpty() ? field.effect : QString(), namesOfTypes(field.types));
+        if (!m_path.empty() && isIndexName(m_path.back()) && !problem.field.isEmpty() &&
+            !m_type.path.isFolder)
+            problem.field += QStringLiteral("[%1]").arg(QString::fromStdString(m_path.back()));
         if (part.kind != Datum::Kind::Text && !part.isNumber())
             return;
         const QByteArray text = part.bytes();
@@ -380,10 +383,15 @@ private:
         });
         if (meant == field.fields.end() && !field.isClosed)
             return;
-        Problem &problem = addProblem(problemAtPart(name, false), Cause::UnknownField, m_type.unknownEffect);
+        Problem &problem = addProblem(problemAtPart(name, false), Cause::UnknownField, m_type.unknownEffect,
+                                      m_definition.appVersion);
         problem.field = isSecret(m_path.size() - 1) ? QString() : shownFieldName(name.text);
         if (!field.isClosed)
             problem.app.effect = m_type.unknownEffect;
+        if (meant == field.fields.end() && !m_definition.appVersion.isEmpty()) {
+            problem.kind = Problem::Kind::NotChecked;
+            problem.app.effect.clear();
+        }
         if (meant == field.fields.end())
             return;
         problem.expectedName = QString::fromUtf8(meant->name);

@@ -73,17 +73,21 @@ std::shared_ptr<const StoredAppProblems> problemsOfApps(const std::vector<Shared
     std::vector<KeyRange> unchecked;
     for (const SharedAnalysis &app : apps) {
         unchecked.insert(unchecked.end(), app->keys.unread.begin(), app->keys.unread.end());
+        const auto add = [&](const AppProblem &found) {
+            const auto &[spot, problem] = found;
+            if (problem.app.cause == AppFinding::Cause::Unread) {
+                unchecked.push_back(KeyRange::single(spot.key));
+            } else if (problem.kind != Problem::Kind::NotChecked ||
+                       problem.app.cause == AppFinding::Cause::UnknownField) {
+                all->keys[spot.key].value = app->keys.find(spot.key)->value;
+                all->keys[spot.key].problems += problem;
+            }
+        };
+        std::ranges::for_each(app->folderProblems, add);
         for (const AppObject &object : app->objects) {
             if (!object.isReadable && object.type->path.isFolder)
                 unchecked.push_back(KeyRange::prefix(object.path));
-            for (const auto &[spot, problem] : object.problems) {
-                if (problem.app.cause == AppFinding::Cause::Unread) {
-                    unchecked.push_back(KeyRange::single(spot.key));
-                } else if (problem.kind != Problem::Kind::NotChecked) {
-                    all->keys[spot.key].value = app->keys.find(spot.key)->value;
-                    all->keys[spot.key].problems += problem;
-                }
-            }
+            std::ranges::for_each(object.problems, add);
         }
     }
     all->unchecked = KeyRanges(std::move(unchecked));

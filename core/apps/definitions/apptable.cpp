@@ -258,6 +258,10 @@ SharedAppTable AppTable::of(const Source &source, const std::shared_ptr<std::ato
 {
     const auto table =
         freedOnWorker(new AppTable{source}, [](const AppTable &old) { return old.rows.size() >= 1'000; });
+    for (const AppProblem &one : source.stored->folderProblems)
+        table->report.rows.append({{}, one.problem});
+    table->problems = table->report.rows.size();
+    table->isChecked = source.analysis->hasChecked(source.folder);
     AppTableBuilder builder(*table, isCancelled);
     for (size_t i = 0; i < source.analysis->objects.size() && !*isCancelled; ++i)
         builder.add(source.analysis->objects[i]);

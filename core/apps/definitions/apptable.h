@@ -43,9 +43,9 @@ struct AppTable
     std::vector<AppRow> rows = {};
     QHash<QByteArray, int> places = {}; ///< the index in `rows` for each AppObject::path
     std::vector<bool> isNumeric = {};   ///< for each column, whether its cells hold only numbers
-    /// The problems of the table's objects, or of all objects if `source.folder` is the app's folder. It
-    /// omits problems that staged values introduce, which the list of staged changes shows. The offsets of a
-    /// fix refer to the stored value.
+    /// First the problems of the app as a whole, without a key. Then those of the table's objects, or of all
+    /// objects if `source.folder` is the app's folder. It omits problems that staged values introduce, which
+    /// the list of staged changes shows. The offsets of a fix refer to the stored value.
     ProblemReport report = {};
 
     // These counts ignore the filter.
@@ -53,6 +53,7 @@ struct AppTable
     qint64 problems = 0;
     qint64 unchecked = 0; ///< references and values that could not be checked
     qint64 stagedKeys = 0;
+    bool isChecked = false; ///< see AppAnalysis::hasChecked()
 
     /// Call it on a worker. The result is useless once `isCancelled` is true.
     [[nodiscard]] static std::shared_ptr<const AppTable>

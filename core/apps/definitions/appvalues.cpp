@@ -159,7 +159,16 @@ private:
             if (!object && reference.field->name == expression.text && !reference.targets.empty())
                 object = &m_analysis.objects[reference.targets.front()];
         }
-        return object ? Evaluator(m_analysis, *object).fieldValues(expression.path) : AppValues();
+        if (!object)
+            return {};
+        AppValues values = Evaluator(m_analysis, *object).fieldValues(expression.path);
+        // A key that only names another object, such as a leader key, stands for that object.
+        for (const AppReference &reference : object->references) {
+            if (values.empty() && reference.field == &object->type->value && !reference.targets.empty())
+                values = Evaluator(m_analysis, m_analysis.objects[reference.targets.front()])
+                             .fieldValues(expression.path);
+        }
+        return values;
     }
 
     [[nodiscard]] static AppValues withoutParts(AppValues values)

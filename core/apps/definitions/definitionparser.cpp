@@ -11,6 +11,7 @@ namespace {
 
 constexpr int maxDefinitionDepth = 16;
 constexpr qsizetype maxAliasedBytes = qsizetype(256) * 1024;
+constexpr qsizetype bytesOfNode = 32;
 
 /// A YAML node. All scalars are text, so that `no` and `010` stay as they are written.
 struct DefinitionNode
@@ -56,14 +57,25 @@ private:
                      QString::fromLatin1(message).replace(QLatin1String("%1"), QString::fromUtf8(part))};
     }
 
+    /// The memory that a copy of `node` takes, roughly.
+    static qsizetype sizeOf(const Node &node)
+    {
+        qsizetype size = node.name.size() + node.text.size();
+        for (const Node &item : node.items)
+            size += bytesOfNode + sizeOf(item);
+        return size;
+    }
+
     Node resolveAlias(const Node &alias)
     {
+        Node node = m_anchors.value(alias.text);
         if (!m_anchors.contains(alias.text))
-            fail(alias, "aliases must name an earlier single value; put text that begins with * in quotes");
-        m_aliasedBytes += m_anchors.value(alias.text).size();
+            fail(alias, "aliases must name an earlier value; put text that begins with * in quotes");
+        m_aliasedBytes += sizeOf(node);
         if (m_aliasedBytes > maxAliasedBytes)
             fail(alias, "aliases repeat more than 256 KiB");
-        return {.text = m_anchors.value(alias.text), .line = alias.line};
+        node.line = alias.line;
+        return node;
     }
 
     Node readNode(const YamlParser::Event &start, int depth)
@@ -71,8 +83,6 @@ private:
         Node node{.type = start.type, .text = start.text, .line = start.line};
         if (start.type == NodeType::Alias)
             return resolveAlias(node);
-        if (start.type == NodeType::Scalar && !start.anchor.isEmpty())
-            m_anchors.insert(start.anchor, start.text);
         if (depth > maxDefinitionDepth)
             fail(node, "nested too deeply");
         QSet<QByteArray> names;
@@ -93,6 +103,8 @@ private:
             }
             node.items.push_back(std::move(item));
         }
+        if (!start.anchor.isEmpty())
+            m_anchors.insert(start.anchor, node);
         return node;
     }
 
@@ -226,7 +238,7 @@ private:
         }
         if (reference.extract && reference.extract->captureCount() == 0)
             fail(node, "\"extract\" needs parentheses around the name");
-        m_targets.push_back({.text = reference.target, .line = node.line});
+        m_targets.push_back({.name = "refers", .text = reference.target, .line = node.line});
         return reference;
     }
 
@@ -348,6 +360,37 @@ private:
         return type;
     }
 
+    AppCount parseCount(const Node &node)
+    {
+        AppCount count{.name = node.name};
+        if (node.type == NodeType::Scalar)
+            count.type = parseText(node);
+        for (const Node &item : node.type == NodeType::Scalar ? node.items : members(node)) {
+            if (item.name == "of")
+                count.type = parseText(item);
+            else if (item.name == "where")
+                count.where = parseCondition(item);
+            else
+                failOnUnknownSetting(item);
+        }
+        m_targets.push_back({.name = "count", .text = count.type, .line = node.line});
+        return count;
+    }
+
+    void parseFolder(AppDefinition &definition, const Node &node)
+    {
+        for (const Node &item : members(node)) {
+            if (item.name == "count") {
+                for (const Node &one : members(item))
+                    definition.counts.push_back(parseCount(one));
+            } else if (item.name == "compute" || item.name == "rules") {
+                parseTypeSetting(definition.folder, item);
+            } else {
+                failOnUnknownSetting(item);
+            }
+        }
+    }
+
     AppShape parseShape(const Node &node)
     {
         AppShape shape;
@@ -383,6 +426,10 @@ private:
         for (const Node &item : root.items) {
             if (item.name == "name") {
                 definition.name = parseSentence(item);
+            } else if (item.name == "app-version") {
+                definition.appVersion = parseSentence(item);
+            } else if (item.name == "folder") {
+                parseFolder(definition, item);
             } else if (item.name == "ignore-case") {
                 definition.ignoresCase = parseBoolean(item);
             } else if (item.name == "recognize") {
@@ -399,14 +446,15 @@ private:
             fail(root, "a definition needs \"name\", \"recognize\" and \"objects\"");
         for (const Node &target : m_targets) {
             if (!definition.type(target.text))
-                fail(target, "\"refers\" needs one of the objects, but found \"%1\"", target.text);
+                fail(target, "%1",
+                     '"' + target.name + "\" needs one of the objects, but found \"" + target.text + '"');
         }
         return definition;
     }
 
     YamlParser m_yaml;
     std::vector<Node> m_targets;
-    QHash<QByteArray, QByteArray> m_anchors;
+    QHash<QByteArray, Node> m_anchors;
     qsizetype m_aliasedBytes = 0;
 };
 

@@ -178,7 +178,8 @@ const Problems &QueriedValue::problems()
     }
     Problems &found =
         m_problems.emplace(checkedProblems(bytes().toByteArray(), chosenEncoding(), m_checkMode));
-    if (!found.isEmpty() && found.constFirst().kind == Problem::Kind::NotChecked) {
+    const auto isNotChecked = [](const Problem &one) { return one.kind == Problem::Kind::NotChecked; };
+    if (!found.isEmpty() && isNotChecked(found.constFirst())) {
         m_notChecked = found.constFirst();
         found.clear();
     }
@@ -187,6 +188,9 @@ const Problems &QueriedValue::problems()
         if (ofApp != apps->keys.end() && ofApp->second.value == bytes()) {
             found = withAppProblems(found, ofApp->second.problems);
             m_notChecked.reset();
+            if (std::ranges::all_of(found, isNotChecked) && !found.isEmpty())
+                m_notChecked = found.constFirst();
+            found.removeIf(isNotChecked);
         }
     }
     return found;

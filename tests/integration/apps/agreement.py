@@ -4,7 +4,7 @@
     agreement.py JUDGE traefik [--seed N] [--count N]   seeded mutations of a configuration
     agreement.py JUDGE rules [--seed N] [--count N]     seeded rules of Traefik's HTTP and TCP routers
     agreement.py JUDGE coredns                          slips in records
-    agreement.py JUDGE patroni                          a healthy cluster through a switchover, and then slips
+    agreement.py JUDGE patroni                          a switchover, a pause, a stop and a failover, and then slips
 
 JUDGE is the target judge_apps. etcd and the app are taken from PATH, unless --etcd and --program name them. All servers
 listen on 127.0.0.1. Patroni needs PostgreSQL's programs (--postgres), and does not run as root.
@@ -460,6 +460,23 @@ def patroni(options, etcd, folder):
         etcd.write(changes, keeps_leases=True)
         return report(title, bool(wait_for(happens)), verdict)
 
+    def patronictl(*words):
+        return subprocess.run(["patronictl", "-c", f"{folder}/pg1.yaml", *words], capture_output=True, text=True,
+                              check=True).stdout
+
+    def state_agrees(title):
+        """Our verdict on the folder must be the one that follows from `patronictl list`."""
+        members = json.loads(patronictl("list", "-f", "json") or "[]")
+        standbys = [one for one in members if one["Role"] == "Sync Standby" and one["State"] in ("running", "streaming")]
+        expected = [text for text, holds in (
+            ("The cluster has no members.", not members),
+            ("The cluster has no leader.", members and all(one["Role"] != "Leader" for one in members)),
+            ("No replica could take over.", members and not standbys),
+            ("The cluster is paused.", "Maintenance mode: on" in patronictl("list"))) if holds]
+        state = judge(options, etcd.keys())["state"]
+        print(f"{title}: {state}, expected {expected}", flush=True)
+        return state == expected
+
     def has_logged(name, text):
         with open(f"{folder}/{name}.log") as file:
             return text in file.read()
@@ -471,19 +488,39 @@ def patroni(options, etcd, folder):
         wait_for(lambda: is_synchronous("pg1", "pg2"))
         print("switchover:", request(ports["pg1"], "/switchover", {"leader": "pg1", "candidate": "pg2"}), flush=True)
         wait_for(lambda: is_synchronous("pg2", "pg1"))
+        states = [state_agrees("after a switchover")]
+        patronictl("pause", "--wait")
+        states.append(state_agrees("paused"))
+        patronictl("resume", "--wait")
         first.terminate()
         first.wait()
         wait_for(lambda: root + "members/pg1" not in etcd.keys() and not value("sync").get("sync_standby"))
+        states.append(state_agrees("without a replica"))
+        second.terminate()
+        second.wait()
+        wait_for(lambda: root + "members/pg2" not in etcd.keys())
+        states.append(state_agrees("stopped"))
+        second = start(stack, "pg2")
         first = start(stack, "pg1")
         wait_for(lambda: is_synchronous("pg2", "pg1"))
+        second.terminate()
+        second.wait()
+        wait_for(lambda: etcd.keys().get(root + "leader") == "pg1" and root + "members/pg2" not in etcd.keys())
+        states.append(state_agrees("after a failover"))
+        second = start(stack, "pg2")
+        wait_for(lambda: is_synchronous("pg1", "pg2"))
+        request(ports["pg1"], "/switchover", {"leader": "pg1", "candidate": "pg2"})
+        wait_for(lambda: is_synchronous("pg2", "pg1"))
+        states.append(state_agrees("healthy again"))
         sample()
         verdicts = [judge(options, keys) for keys in samples]
-        problems = [verdict["stored"] for verdict in verdicts if verdict["stored"]]
+        # A replica is truly behind for a moment after it starts, and after a switchover.
+        problems = [row for verdict in verdicts for row in verdict["stored"] if "/members/" not in row[0]]
         recognized = sum(verdict["apps"] == ["Patroni"] for verdict in verdicts)
         print(f"{len(samples)} revisions, {recognized} recognized, problems: {problems}", flush=True)
 
         config = etcd.keys()[root + "config"]
-        agreements = [not problems and recognized > 0]
+        agreements = [*states, not problems and recognized > 0]
         agreements.append(slip("a misspelled name ends synchronous replication",
                                {root + "config": config.replace("synchronous_mode", "synchronus_mode")},
                                lambda: not value("sync").get("sync_standby")))

@@ -57,14 +57,21 @@ QJsonObject judge(const QJsonObject &input)
     QJsonArray apps;
     QJsonArray found;
     QJsonArray added;
+    QJsonArray state;
     for (const AppInstallation &installation : recognizeApps(keys.entries, builtInDefinitions())) {
         const std::span<const Entry> own = keys.below(installation.root);
         const SharedAnalysis analysis = AppAnalysis::of(installation, {{own.begin(), own.end()}}, {});
         apps += installation.definition->name;
         addRows(found, problemsByKey(*analysis));
+        for (const AppProblem &one : analysis->folderProblems)
+            state += one.problem.app.detail;
         addRows(added, problemsOfChanges(*analysis, changes, {}));
     }
-    return {{u"apps"_s, apps}, {u"stored"_s, found}, {u"new"_s, added}, {u"general"_s, general}};
+    return {{u"apps"_s, apps},
+            {u"stored"_s, found},
+            {u"state"_s, state},
+            {u"new"_s, added},
+            {u"general"_s, general}};
 }
 
 } // namespace

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/edit/writes/guard/writevalidation.h"
 #include "core/values/validation/shape.h"
+#include "core/values/validation/validator.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/apps/appdumps.h"
 
@@ -193,7 +195,7 @@ class TestBuiltInApps : public QObject
         slip("missing client certificate", name, {"upstreams/2={'nodes':[],'tls':{'client_cert_id':'c'}}"},
              "upstreams/2 MissingTarget c", "502");
         slip("an inline client certificate", name,
-             {"upstreams/2={'nodes':[],'tls':{'client_cert':'c','verify':true}}"}, "");
+             {"upstreams/2={'nodes':[],'tls':{'client_cert':'c','client_key':'k','verify':true}}"}, "");
         slip("missing superior route", name,
              {"stream_routes/1={'protocol':{'name':'redis','superior_id':2}}"},
              "stream_routes/1 MissingTarget 2");
@@ -211,7 +213,8 @@ class TestBuiltInApps : public QObject
         slip("missing group", name, {"consumers/eve={'username':'eve','group_id':'g'}"},
              "consumers/eve MissingTarget g", "503");
         slip("deleted upstream", name, {"-upstreams/1"}, "upstreams/1 InUse 1 routes/1,routes/2", "502");
-        slip("unknown field", name, {"routes/1~'name'~'title'"}, "routes/1 UnknownField title", "restarts");
+        slip("misspelled field", name, {"routes/1~'name'~'nmae'"}, "routes/1 UnknownField nmae name",
+             "restarts");
         slip("uri and uris", name, {"routes/1~'uri'~'uris':['/b'],'uri'"}, "routes/1 Rule");
         slip("no nodes", name, {"upstreams/2={'service_name':'a'}"}, "upstreams/2 Rule");
         slip("discovery", name, {"upstreams/2={'service_name':'a','discovery_type':'dns'}"}, "");
@@ -367,7 +370,7 @@ private slots:
         QVERIFY2(found.contains(problems), qPrintable(found));
     }
 
-    void stoppedPatroniHasNoProblem()
+    void keysOfAStoppedPatroniHaveNoProblem()
     {
         std::vector<Entry> entries = dump("patroni-switchover-planned");
         std::erase_if(entries, [](const Entry &entry) { return entry.lease != 0; });
@@ -375,6 +378,141 @@ private slots:
         QCOMPARE(analysis->installation.definition->name, u"Patroni"_s);
         QCOMPARE(storedText(*analysis), QString());
         QCOMPARE(judgedText(*analysis, {"config~'ttl':30~'ttl':40", "sync={'leader':'pg2'}"}), QString());
+    }
+
+    void patroniIsJudgedAsAWhole_data()
+    {
+        QTest::addColumn<QByteArrayList>("changes");
+        QTest::addColumn<QString>("state");
+        const auto row = [](const char *name, const QByteArrayList &changes, const char *state) {
+            QTest::newRow(name) << changes << QString::fromLatin1(state);
+        };
+        const char *const alone = "No replica could take over.";
+        const QByteArray behind = "status={'optime':950331840}";
+        const QByteArray olderTimeline = "members/pg1~'timeline':1~'timeline':2";
+        row("healthy", {}, "");
+        row("stopped", {"-members/", "-leader"}, "The cluster has no members.");
+        row("no leader", {"-leader"}, "The cluster has no leader.");
+        row("paused", {"config~'ttl'~'pause':true,'ttl'"}, "The cluster is paused.");
+        row("resumed", {"config~'ttl'~'pause':false,'ttl'"}, "");
+        row("no replica", {"-members/pg2"}, alone);
+        row("stopped replica", {"members/pg2~running~stopped"}, alone);
+        row("lag", {behind}, alone);
+        row("allowed lag", {behind, "config~1048576~1000000000"}, "");
+        row("nofailover", {"members/pg2~'state'~'tags':{'nofailover':true},'state'"}, alone);
+        row("priority 0", {"members/pg2~'state'~'tags':{'failover_priority':0},'state'"}, alone);
+        row("older timeline", {olderTimeline}, "");
+        row("checked timeline", {olderTimeline, "config~'ttl'~'check_timeline':true,'ttl'"}, alone);
+        row("no synchronous standby", {"sync={'leader':'pg1','sync_standby':null}"}, alone);
+    }
+
+    void patroniIsJudgedAsAWhole()
+    {
+        QFETCH(const QByteArrayList, changes);
+        const SharedAnalysis healthy = analyzed(dump("patroni-healthy"));
+        const SharedAnalysis changed = withChanges(*healthy, changesOf(*healthy, changes), {});
+        QStringList messages;
+        for (const AppProblem &one : changed->folderProblems)
+            messages += one.problem.app.detail;
+        QTEST(messages.join(u' '), "state");
+    }
+
+    void aReplicaThatFallsBehindIsNamed()
+    {
+        const SharedAnalysis healthy = analyzed(dump("patroni-healthy"));
+        const AppChanges changes =
+            changesOf(*healthy, {"status={'optime':950331840}", "members/pg1~'timeline':1~'timeline':2"});
+        QCOMPARE(storedText(*withChanges(*healthy, changes, {})),
+                 u"members/pg2 Rule xlog_location; members/pg2 Rule timeline"_s);
+    }
+
+    void aFolderThatIsReadInPartIsNotJudged()
+    {
+        const SharedAnalysis part = analyzed(dump("patroni-healthy"), builtInDefinitions(), "members/");
+        QVERIFY(part->folderProblems.empty());
+        QVERIFY(!part->hasChecked("/service/orders/members/"));
+    }
+
+    void apisixObjectsFollowTheSchema_data()
+    {
+        QTest::addColumn<QByteArray>("change");
+        QTest::addColumn<QString>("problems");
+        const auto route = [](const QByteArray &fields, const char *problem) {
+            QTest::newRow(fields.constData())
+                << QByteArray("routes/n={'uri':'/','upstream_id':1," + fields + '}')
+                << (*problem != 0 ? u"routes/n %1"_s.arg(QLatin1String(problem)) : QString());
+        };
+        const auto upstream = [](const QByteArray &fields, const char *problem) {
+            const QByteArray value =
+                (fields.contains("'nodes'") ? "{" : "{'nodes':{'a:1':1},") + fields + '}';
+            for (const QByteArray &key : {"upstreams/n"_ba, "services/n"_ba})
+                QTest::newRow(QByteArray(key + fields).constData())
+                    << QByteArray(key + '=' +
+                                  (key.startsWith('u') ? value : QByteArray("{'upstream':" + value + '}')))
+                    << (*problem != 0 ? u"%1 %2"_s.arg(QLatin1String(key), QLatin1String(problem))
+                                      : QString());
+        };
+        route("'methods':['GET'],'hosts':['*.a.test'],'remote_addrs':['10.0.0.0/8','::1','192.0.2.1']", "");
+        route("'timeout':{'connect':0.5,'send':6,'read':6},'labels':{'a':'b'},'id':'r-1'", "");
+        route("'methods':['get']", "NotAllowed methods");
+        route("'methods':'GET'", "WrongType methods");
+        route("'host':'http://a.test'", "BadForm host");
+        route("'host':'a','hosts':['b']", "Rule hosts");
+        route("'remote_addr':'10.0.0.256'", "BadForm remote_addr");
+        route("'remote_addr':'10.0.0.1','remote_addrs':['10.0.0.2']", "Rule remote_addrs");
+        route("'timeout':{'connect':0,'send':6,'read':6}", "BadForm connect");
+        route("'timeout':{'connect':1,'send':6}", "MissingField read");
+        route("'enable_websocket':'true'", "WrongType enable_websocket");
+        route("'labels':{'a':1}", "WrongType a");
+        route("'filter_func':'return true'", "BadForm filter_func");
+        route("'script':'local a = 1','plugins':{}", "Rule script");
+        upstream("'warm_up_conf':{'slow_start_time_seconds':20,'min_weight_percent':25}", "");
+        upstream("'nodes':[{'host':'a','port':80,'weight':1}],'type':'ewma'", "");
+        upstream("'nodes':[{'host':'a','port':'80','weight':1}]", "WrongType port");
+        upstream("'nodes':[{'host':'a','port':80}]", "MissingField weight");
+        upstream("'nodes':['a:80']", "WrongType nodes[0]");
+        upstream("'nodes':{'a:80':'1'}", "WrongType a:80");
+        upstream("'scheme':'HTTP'", "NotAllowed scheme");
+        upstream("'pass_host':'keep'", "NotAllowed pass_host");
+        upstream("'retries':-1", "TooSmall retries");
+        upstream("'checks':{'passive':{}}", "MissingField active");
+        upstream("'checks':{'active':{'healthy':{'successes':0}}}", "TooSmall successes");
+        upstream("'retires':1", "UnknownField retires retries");
+    }
+
+    void apisixObjectsFollowTheSchema()
+    {
+        QFETCH(const QByteArray, change);
+        QTEST(judgedText(*analyzed(dump("invented-apisix")), {change}), "problems");
+    }
+
+    void aKnownNameIsNoTypo()
+    {
+        const QByteArray key = "/service/mill/config";
+        const QByteArray stored = quoted("{'loop_wait':10,'synchronus_mode':true,'own':{'weight':1}}");
+        const SharedAnalysis before =
+            analyzed({{key, stored}, {"/service/mill/initialize", "7234567890123456789"}});
+        const auto problemsOf = [&](const QByteArray &edit) {
+            const AppChanges changes = changesOf(*before, {edit});
+            AppProblems apps = problemsOfChanges(*before, changes, {});
+            Problems found =
+                takeProblems(apps, key, validate({changes.written[0].value, {.key = key}, stored}).problems);
+            found.removeIf(
+                [](const Problem &one) { return !one.isNew && one.kind == Problem::Kind::AppRule; });
+            return found;
+        };
+        QVERIFY(problemsOf("config~synchronus~synchronous").isEmpty());
+        QCOMPARE(problemsOf("config~weight~wieght").value(0).kind, Problem::Kind::NearMissName);
+    }
+
+    void aFieldOfALaterApisixFailsNothing()
+    {
+        const AppProblems found =
+            judged(*analyzed(dump("invented-apisix")), {"upstreams/n={'nodes':{'a:1':1},'circuit':true}"});
+        const Problems problems = found.at("/apisix/upstreams/n");
+        QCOMPARE(problems.size(), 1);
+        QVERIFY(!problems[0].interrupts());
+        QCOMPARE(problems[0].app.detail, u"3.21"_s);
     }
 
     void slipsAreNamed_data()

@@ -82,7 +82,8 @@ private slots:
         row("invalid YAML", fileWith({"title: a", "noun: a: b"}), 8);
         row("unknown setting: requierd", fileWith({"fields:", "  port:", "    requierd: true"}), 9);
         row("title appears twice", fileWith({"title: a", "title: b"}), 8);
-        row("an earlier single value", fileWith({"known: &a [b]", "secrets: *a"}), 8);
+        row("an earlier value", fileWith({"title: a", "known: &a [*a]"}), 8);
+        row("count", fileWith({"title: a"}) + "folder:\n  count: {all: item}\n", 9);
         row("aliases repeat more", fileWith({"title: &a " + QByteArray(100'000, 'b'), "known: [*a, *a, *a]"}),
             8);
         row("nested too deeply", fileWith({"known: " + QByteArray(40, '[') + QByteArray(40, ']')}), 7);
@@ -118,6 +119,27 @@ private slots:
             storedText(*own({"fields:", "  low: {pattern: &digit '^[0-9]$'}", "  high: {pattern: *digit}"},
                             {"{'low':'1','high':'2'}", "{'low':'1','high':'x'}"})),
             u"b BadForm high"_s);
+    }
+
+    void anAliasRepeatsSettings()
+    {
+        QCOMPARE(storedText(*own({"fields:", "  low: &port {type: integer, min: 1}", "  high: *port"},
+                                 {"{'low':1,'high':2}", "{'low':1,'high':0}"})),
+                 u"b TooSmall high"_s);
+    }
+
+    void aDefinitionCanJudgeItsFolder()
+    {
+        const QByteArray folder =
+            "title: a\nfolder:\n  count: {all: items, up: {of: items, where: up = true}}\n"
+            "  compute: {down: 'difference(all, up)'}\n"
+            "  rules: {when: down > 1, message: Two are down.}";
+        QVERIFY(own({folder}, {"{'up':true}", "{'up':false}"})->folderProblems.empty());
+        const SharedAnalysis analysis = own({folder}, {"{'up':true}", "{'up':false}", "{}"});
+        QCOMPARE(analysis->folderProblems.size(), 1U);
+        QCOMPARE(analysis->folderProblems[0].problem.app.detail, u"Two are down."_s);
+        QVERIFY(analysis->hasChecked("/own/"));
+        QVERIFY(!own({"title: a"}, {"{}"})->hasChecked("/own/"));
     }
 
     void badFileIsSkippedAndOwnFileWins()

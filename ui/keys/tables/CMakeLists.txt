@@ -1,6 +1,8 @@
 etcdscope_module(
   OPTIMISATION low
   SOURCES
+  appinstances.cpp
+  appinstances.h
   apppanel.cpp
   apppanel.h
   apptablemodel.cpp
@@ -24,6 +26,7 @@ etcdscope_module(
   core/values/content
   core/values/kubernetes
   core/values/preferences
+  core/values/validation
   core/keys/feed
   core/keys/query
   core/keys/search

@@ -242,7 +242,9 @@ void AppPanel::showFacts(bool isLoading)
                           ? all
                           : tr("%1 of %2").arg(formatNumber(qint64(table.rows.size())), all)};
         facts += Fact{keys == 1 ? tr("%1 key") : tr("%1 keys"), formatNumber(keys)};
-        if (table.problems > 0 || !isPartial)
+        if (table.problems == 0 && !isPartial && !table.isChecked)
+            facts += Fact{tr("nothing checked"), QString()};
+        else if (table.problems > 0 || !isPartial)
             facts += Fact{table.problems == 1 ? tr("%1 problem") : tr("%1 problems"),
                           formatNumber(table.problems)};
         if (table.unchecked > 0 && !isLoading)

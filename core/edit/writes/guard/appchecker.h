@@ -30,7 +30,8 @@ public:
 
     /// Returns all problems of the written keys, and the new problems of other keys. Keys of the app that
     /// cannot be read within a few seconds are reported as "not checked". The call never fails, and is not
-    /// answered after the key space has closed.
+    /// answered after the key space has closed. A NearMissName in the result is no problem, but says that the
+    /// definition knows that field; see takeProblems().
     [[nodiscard]] virtual Call<AppProblems> checkAgainstAppRules(AppChanges changes) = 0;
     /// Whether a known app may own any of these keys. Sends no request.
     [[nodiscard]] virtual bool knownAppMayOwnKeys(const KeyRanges &keys) const = 0;

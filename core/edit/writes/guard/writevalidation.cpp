@@ -154,7 +154,17 @@ Call<AppProblems> AppCheck::run(KeySpace &keys) const
 Problems takeProblems(AppProblems &apps, const QByteArray &key, const Problems &general)
 {
     const auto found = apps.extract(key);
-    return found ? withAppProblems(general, found.mapped()) : general;
+    if (!found)
+        return general;
+    const auto isKnownName = [&found](const Problem &one) {
+        return one.kind == Problem::Kind::NearMissName &&
+               std::ranges::any_of(found.mapped(), [&one](const Problem &known) {
+                   return known.kind == one.kind && known.field == one.field;
+               });
+    };
+    Problems all = withAppProblems(general, found.mapped());
+    all.removeIf(isKnownName);
+    return all;
 }
 
 void addWriteProblems(const Write &write, const Encoding &encoding, const Siblings &siblings,

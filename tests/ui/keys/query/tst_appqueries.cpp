@@ -238,6 +238,8 @@ private slots:
                 for (const AppRule &rule : type.rules)
                     texts << rule.message << rule.effect;
             }
+            for (const AppRule &rule : definition->folder.rules)
+                texts << rule.message << rule.effect;
         }
         texts.removeAll(QString());
         QVERIFY(texts.size() > 50);

@@ -18,6 +18,7 @@
 #include <QTableView>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTreeWidget>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -165,6 +166,31 @@ private slots:
         QVERIFY(past()->browser().openFolder("/service/orders/members/"));
         ETCDSCOPE_SOON(has("pg2|replica|false|running|1|100||not known|"));
         QVERIFY(!model().index(1, 1).flags().testFlag(Qt::ItemIsEditable));
+    }
+
+    void clustersAreJudgedAndListed()
+    {
+        QVERIFY(openWith(u"patroni-healthy"_s, "/service/orders/members/"));
+        ETCDSCOPE_SOON(w->says("appFacts", "0 problems"));
+        ctl("del /service/orders/leader");
+        ETCDSCOPE_SOON(w->says("appFacts", "1 problem") &&
+                       w->says("appProblems", "The cluster has no leader."));
+
+        ctl("put /service/mill/initialize 7234567890123456789");
+        ctl("put /service/mill/config {\"loop_wait\":10}");
+        ETCDSCOPE_SOON(keys().index().find("/service/mill/config"));
+        QVERIFY(goTo("/service/"));
+        auto *const list = w->window.findChild<QTreeWidget *>(u"appInstances"_s);
+        const auto stateOf = [list](int row) {
+            return row < list->topLevelItemCount() ? list->topLevelItem(row)->text(2) : QString();
+        };
+        ETCDSCOPE_SOON(list->isVisible() && stateOf(0) == u"The cluster has no members." &&
+                       stateOf(1) == u"The cluster has no leader.");
+        ctl("put /service/orders/leader pg1");
+        ETCDSCOPE_SOON(stateOf(1) == u"No problems");
+        list->setCurrentItem(list->topLevelItem(0));
+        QTest::keyClick(list, Qt::Key_Return);
+        ETCDSCOPE_SOON(current() == "/service/mill/" && w->says("appProblems", "no members"));
     }
 
     void aDnsNameFindsItsRecords()

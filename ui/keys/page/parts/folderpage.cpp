@@ -8,6 +8,7 @@
 #include "ui/keys/editor/applinks.h"
 #include "ui/keys/page/parts/directorypage.h"
 #include "ui/keys/query/queryfield.h"
+#include "ui/keys/tables/appinstances.h"
 #include "ui/keys/tables/apppanel.h"
 #include "ui/keys/tables/rowmodel.h"
 #include "ui/keys/tables/tablepanel.h"
@@ -161,8 +162,11 @@ void FolderPage::buildLayout()
                        {ResultAction::Delete, m_actions.actionAt(CommandPlace::Delete)},
                        {ResultAction::Compare, m_actions.actionAt(CommandPlace::CompareFolder)}});
     m_links = new AppLinks(m_keys, this);
+    m_instances = new AppInstances(m_keys, this);
+    connect(m_instances, &AppInstances::folderRequested, this, &FolderPage::folderRequested);
     framePage(*this,
               {.header = m_head,
+               .facts = m_instances,
                .content = newPane({.content = m_table, .empty = m_app}, this),
                .footer = newPane({.facts = m_links,
                                   .notices = m_directory ? m_directory->notices() : QList<MessageBar *>(),
@@ -196,6 +200,7 @@ void FolderPage::present(const TableScope &scope, bool isExplicit)
     }
     m_table->open(scope);
     m_links->setKey(scope.prefix);
+    m_instances->setFolder(scope.prefix);
     m_app->open(scope.prefix);
     chooseView();
 }

@@ -14,6 +14,7 @@ class QKeyEvent;
 namespace etcdscope {
 
 class ActionRegistry;
+class AppInstances;
 class AppLinks;
 class AppPanel;
 class CommandPlaces;
@@ -96,6 +97,7 @@ private:
     QAction *m_recognizeApps;
     ResultBar *m_bar;
     FactsLabel *m_facts;
+    AppInstances *m_instances = nullptr;
     AppLinks *m_links = nullptr;
     TablePanel *m_table;
     AppPanel *m_app;
