@@ -294,9 +294,9 @@ class Incidents(ClusterCase):
         # Qt uses no proxy for a loopback address. The proxy never looks this name up.
         for words in (["report"], ["get", "k"]):
             done = self.run_program(*words, "--endpoints=https://etcd.invalid:2379",
-                                    http_proxy=f"http://me:hush@127.0.0.1:{port}")
+                                    https_proxy=f"http://me:hush@127.0.0.1:{port}")
             self.assertEqual(done.returncode, 2)
-            self.assertIn(f"The environment variable http_proxy sends this connection through the proxy 127.0.0.1:{port}.",
+            self.assertIn(f"The environment variable https_proxy sends this connection through the proxy 127.0.0.1:{port}.",
                           done.stderr)
             self.assertIn("add etcd.invalid to no_proxy", done.stderr)
             self.assertNotIn("hush", done.stderr)

@@ -43,6 +43,8 @@ etcdscope_module(
   v2hazard.h
   writeconnections.cpp
   writeconnections.h
+  endpoints/environmentproxy.cpp
+  endpoints/environmentproxy.h
   endpoints/endpointcandidates.cpp
   endpoints/endpointcandidates.h
   endpoints/endpointset.cpp

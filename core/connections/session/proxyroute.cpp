@@ -24,8 +24,7 @@ std::optional<ProxyRoute> proxyRouteOf(const SessionSettings &settings, const QU
         return ProxyRoute{url.authority(), Connection};
     if (!usesSystemProxies())
         return ProxyRoute{url.authority(), Preferences};
-    for (const char *const name :
-         {"https_proxy", "HTTPS_PROXY", "http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"}) {
+    for (const char *const name : {"HTTPS_PROXY", "https_proxy", "all_proxy", "ALL_PROXY"}) {
         if (qEnvironmentVariable(name).contains(proxy.hostName(), Qt::CaseInsensitive))
             return ProxyRoute{url.authority(), Environment, QLatin1String(name)};
     }

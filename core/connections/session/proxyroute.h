@@ -18,7 +18,7 @@ struct ProxyRoute
 
     QString address = {}; ///< host and port, never a login
     Source source = Source::System;
-    QString variable = {}; ///< for Source::Environment, such as "http_proxy"
+    QString variable = {}; ///< for Source::Environment, such as "https_proxy"
 };
 
 /// Empty if the connection to `endpoint` is direct, or goes through a tunnel or a Unix socket.

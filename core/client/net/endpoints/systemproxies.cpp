@@ -2,6 +2,7 @@
 #include "core/client/net/endpoints/systemproxies.h"
 
 #include "core/base/async/onworker.h"
+#include "core/client/net/endpoints/environmentproxy.h"
 #include "core/client/net/endpoints/unixendpoint.h"
 
 #include <QDeadlineTimer>
@@ -129,6 +130,10 @@ QNetworkProxy proxyInUse(const QNetworkProxy &chosen, const QUrl &url)
 
 QNetworkProxy defaultProxyFor(const QUrl &url)
 {
+    if (usesSystemProxies() && url.scheme() == u"https") {
+        if (const auto proxy = environmentProxyFor(url, QProcessEnvironment::systemEnvironment()))
+            return *proxy;
+    }
     // libproxy does not know the "*" of curl and Go.
     QString exceptions = qEnvironmentVariable("no_proxy") + u',' + qEnvironmentVariable("NO_PROXY");
     if (usesSystemProxies() && exceptions.remove(u' ').split(u',').contains(QStringLiteral("*")))

@@ -17,7 +17,8 @@ namespace etcdscope {
 /// Never returns DefaultProxy.
 [[nodiscard]] QNetworkProxy proxyInUse(const QNetworkProxy &chosen, const QUrl &url);
 
-/// The proxy that the program's settings or the system name for `url`, or NoProxy.
+/// The proxy for `url`, or NoProxy. The program's settings decide, then for https environmentProxyFor(), and
+/// then the system.
 [[nodiscard]] QNetworkProxy defaultProxyFor(const QUrl &url);
 
 // A proxy lookup can take seconds on Windows, which searches the network for a script (WPAD) and runs it for
