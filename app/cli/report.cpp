@@ -109,6 +109,8 @@ private:
             if (!file.fault && file.notUnderstood == file.lines && file.cutLines > 0)
                 return m_console.fail(
                     EventText::damagedLinesOf(printable(file.path.toUtf8()), file.cutLines, 0));
+            if (file.hasStartScript && file.notUnderstood == file.lines)
+                return m_console.fail(EventText::failedStartScript(printable(file.path.toUtf8())));
             if (file.fault || file.notUnderstood == file.lines)
                 return m_console.fail(
                     printable(file.path.toUtf8()) + u": "_s +

@@ -183,6 +183,7 @@ private:
         facts.notUnderstood -= line.joinedLines;
         const int wrapped = line.joinedLines > 0 && m_followsCut ? 1 : 0;
         facts.wrappedLines += wrapped;
+        facts.hasStartScript = facts.hasStartScript || line.isOfStartScript;
         facts.cutLines += (line.isCut ? 1 : 0) - wrapped;
         m_followsCut = line.isCut || (m_followsCut && line.kind == LogLine::Kind::NotUnderstood);
         if (line.joinedLines > 0)

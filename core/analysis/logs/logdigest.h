@@ -147,6 +147,7 @@ struct LogFileFacts
     QString overlaps = {};
     std::vector<quint64> memberIds = {}; ///< the members that wrote lines or are named as leader; at most 64
     qint64 cutLines = 0;                 ///< how many of the `notUnderstood` lines are cut off
+    bool hasStartScript = false;         ///< see LogLine::isOfStartScript
     qint64 wrappedLines = 0; ///< lines that were rejoined from several; each counts once in `lines`
 };
 

@@ -191,6 +191,8 @@ LogLine LogLineReader::State::read(std::string_view line)
     if (result.kind == LogLine::Kind::NotUnderstood && finder.narrowToEtcdRecord(frame))
         time = parse();
     if (result.kind == LogLine::Kind::NotUnderstood) {
+        result.isOfStartScript = text.substr(0, 30).find("etcd ") != std::string_view::npos &&
+                                 text.substr(0, 120).find(" ==> ") != std::string_view::npos;
         result.isCut = logscan::isCutRecord(text);
         result.cutPanic = result.isCut ? readCutPanic(frame) : nullptr;
     } else if (!isFromEtcdServer(frame, result, time.has_value()) && result.warning) {

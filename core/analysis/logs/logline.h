@@ -50,6 +50,7 @@ struct LogLine
     bool isZoneAssumed = false;      ///< neither the line nor its prefix has a time zone
     bool hasFraction = false;        ///< false = `time` has whole seconds, and may be up to 1 s early
     bool lacksYear = false;          ///< `time` is empty because the syslog prefix has no year
+    bool isOfStartScript = false;    ///< Bitnami's image has printed it before it starts etcd
     /// The host, Pod or container that the line's prefix names. It separates several logs within one file.
     QByteArray origin = {};
     QByteArray member = {};

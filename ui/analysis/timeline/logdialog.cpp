@@ -149,6 +149,8 @@ QString LogDialog::readErrorOf(const LogFileFacts &file)
             .arg(name, textFaultSentence(*file.fault));
     if (file.lines == file.notUnderstood && file.cutLines > 0)
         return EventText::damagedLinesOf(name, file.cutLines, 0);
+    if (file.lines == file.notUnderstood && file.hasStartScript)
+        return EventText::failedStartScript(name);
     return file.lines == file.notUnderstood ? tr("%1 contains no etcd log lines.").arg(name) : QString();
 }
 

@@ -475,6 +475,14 @@ EventText EventText::of(const TimelineEvent &event)
     return text;
 }
 
+QString EventText::failedStartScript(const QString &name)
+{
+    return tr("%1 has only lines of the image's start script, which stopped before etcd started. Its last "
+              "lines "
+              "say why.")
+        .arg(name);
+}
+
 QString EventText::damagedLinesOf(const QString &name, qint64 cut, qint64 wrapped)
 {
     QStringList sentences;

@@ -22,6 +22,8 @@ public:
 
     /// Says how many lines of the log `name` a terminal has cut off or wrapped; empty if none.
     [[nodiscard]] static QString damagedLinesOf(const QString &name, qint64 cut, qint64 wrapped);
+    /// For a log that has only the lines of a container's start script.
+    [[nodiscard]] static QString failedStartScript(const QString &name);
 
     [[nodiscard]] static QString titleOf(TimelineChart::Kind kind);
     /// Formats a value of this kind of chart with its unit, such as "46 MiB".
