@@ -8,6 +8,7 @@
 #include "core/transfer/exportlines.h"
 #include "core/transfer/sourcediff.h"
 #include "core/values/preferences/preferences.h"
+#include "ui/text/importfaulttext.h"
 #include "ui/text/unifiedtext.h"
 
 #include <QCommandLineParser>
@@ -63,6 +64,14 @@ private:
         readNext();
     }
 
+    /// An export without its head may have been through jq, which can drop the TTLs.
+    [[nodiscard]] static bool recordsExpiry(const SourceFacts &file)
+    {
+        const std::optional<ImportFormat> format = file.import.used.format;
+        return format == ImportFormat::EtcdctlJson || format == ImportFormat::V2Dump ||
+               (format == ImportFormat::Export && file.position.isValid());
+    }
+
     void readNext()
     {
         const std::optional<size_t> side = m_diff.neededSide();
@@ -70,6 +79,8 @@ private:
             return finishWithSummary();
         (*side == 0 ? m_old : m_new)
             .readNextPart(*m_keys[*side], [this, side = *side](const SharedPart &part) {
+                if (recordsExpiry(m_old.sourceFacts()))
+                    m_diff.compareExpiry();
                 std::vector<UnequalKey> keys = m_diff.add(side, part);
                 countDifferences(keys);
                 if (keys.empty() || m_isQuiet)
@@ -90,6 +101,13 @@ private:
     /// Counts `keys` as different. First drops the keys whose --against file was skipped: they may be equal.
     void countDifferences(std::vector<UnequalKey> &keys)
     {
+        std::erase_if(keys, [this](const UnequalKey &key) {
+            const bool isUnknown =
+                !key.values[0] && !m_old.keySpace() && m_old.sourceFacts().unread.contains(key.key);
+            if (isUnknown)
+                m_account.addSkipped(key.key, {InputAccount::Omission::Cause::Unread, unreadKeysText()});
+            return isUnknown;
+        });
         const auto unread = std::erase_if(
             keys, [this](const UnequalKey &key) { return !key.values[0] && m_account.isSkipped(key.key); });
         const auto onBothSides =
@@ -133,7 +151,10 @@ private:
         if (const auto &[before, after] = diff.byteOrderMarks; !before.isEmpty())
             json += R"(,"byteOrderMarks":[")" + before + R"(",")" + after + R"("])";
         if (const auto &[before, after] = diff.ttls; !before.isEmpty())
-            json += R"(,"ttls":[)" + QByteArray(before + ',' + after).replace("none", "null") + ']';
+            json +=
+                R"(,"ttls":[)" +
+                QByteArray(before + ',' + after).replace("none", "null").replace("unknown", R"("unknown")") +
+                ']';
         for (size_t side = 0; side < key.values.size() && rules.secrets()->revealsAll(); ++side) {
             if (const std::optional<QByteArray> &value = key.values[side])
                 appendExportedBytes(json += ',', side == 0 ? "oldValue" : "newValue", *value);

@@ -6,6 +6,7 @@
 #include "core/base/files/filepaths.h"
 #include "core/transfer/import/filenames.h"
 #include "core/transfer/import/folderlisting.h"
+#include "core/values/validation/validator.h"
 #include "ui/text/format.h"
 #include "ui/text/importfaulttext.h"
 
@@ -91,6 +92,21 @@ void InputFiles::addPipe(const QString &path, const QByteArray &key, const Snaps
         return skip(key, {Cause::Unread, tr("Not read: the pipe is empty.")});
     files.insert({key, {DiskFolder(path), {}, *value}});
     listed.push_back(KeyRange::single(key));
+}
+
+void InputFiles::skipPipeOfUnknownFormat(const QByteArray &key)
+{
+    const auto file = files.find(key);
+    if (file == files.end() || !file->second.piped)
+        return;
+    const ValidationResult result =
+        validate({.value = *file->second.piped, .encoding = {.key = key}, .mode = {.isFile = true}});
+    if (result.syntax != TextSyntax::Plain)
+        return;
+    files.erase(file);
+    skip(key,
+         {Cause::Unread, tr("Not checked: its format is unknown. Pass it as - with --stdin-name, such as "
+                            "--stdin-name app.yaml.")});
 }
 
 InputAccount::Omission InputFiles::omissionOfEntry(DiskFolder::Type type) const

@@ -32,6 +32,8 @@ public:
     void add(const QString &path, const QByteArray &key, const Exclusions &exclusions,
              const SnapshotProgress &progress);
     void addFolder(const QString &path, const QByteArray &prefix, const Exclusions &exclusions);
+    /// Takes back a pipe whose text has no recognizable format, since a broken file would pass as plain text.
+    void skipPipeOfUnknownFormat(const QByteArray &key);
 
     /// If set, a link or a device in a folder is an error (exit status 2). If not, it is only "not checked".
     bool needsEveryEntry = true;

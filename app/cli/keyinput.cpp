@@ -134,6 +134,8 @@ void KeyInput::listFiles()
                 files->add(path, prefix + name, exclusions, *progress);
             else
                 files->addFolder(path, prefix, exclusions);
+            if (areValues && !isNamed)
+                files->skipPipeOfUnknownFormat(prefix + name);
         }
         return files;
     };
@@ -245,6 +247,10 @@ void KeyInput::reportUnreadKeys(const std::function<void()> &proceed)
             m_console.markIncomplete(
                 tr("%1 is cut short. Keys announced in its header: %2. Keys that follow: %3.")
                     .arg(name, formatNumber(m_facts.keys), formatNumber(counts.entries)));
+        if (const QString skipped = skippedLinesText(m_facts.import); !skipped.isEmpty())
+            m_console.printNote(name + u": "_s + skipped);
+        if (!m_facts.unread.within(requestedRanges()).isEmpty())
+            m_console.markIncomplete(name + u": "_s + unreadKeysText());
         if (m_facts.import.isPartial)
             m_console.markIncomplete(name + u": "_s + partialFileText(m_facts.import));
     }

@@ -48,6 +48,7 @@ ExactShell::ExactShell(QByteArray text, Variables &variables, ShellDialect diale
 QString ExactShell::promptPattern()
 {
     return uR"((?:[$%]|[\w.-]+@[\w.-]+(?::[^\s$#]*| \S+ )?[$#%]|\[[\w.-]+@[^\]\n]+\][$#])"
+           uR"(|I have no name!@[\w.-]+:[^\s$#]*\$|(?:[\w.-]+:)?[/~][^\s$#]* ?[$#])"
            uR"(|(?:ba|z)?sh-[\d.]+[$#]|PS(?: [^>\n]*)?>) )"_s;
 }
 
@@ -88,11 +89,33 @@ bool ExactShell::skipContinuation()
 void ExactShell::skipBlanks(bool skipsLineEnds)
 {
     do {
-        if (peek() == '#') {
+        if (peek() == '#' && !(skipsLineEnds && skipRootPrompt())) {
             while (peek() != '\n')
                 ++m_place;
         }
     } while (skip(" ") || skip("\t") || skipContinuation() || (skipsLineEnds && skip("\n")));
+}
+
+/// Skips a `#` at the start of a line if it is root's prompt and no comment.
+bool ExactShell::skipRootPrompt()
+{
+    static const QRegularExpression command(uR"(^# (?:export |[^\n]*?\betcdctl ))"_s);
+    static const QRegularExpression reply(uR"(^\nOK[ \t]*(\n|\z))"_s);
+    if (m_depth > 0 || (m_place > 0 && peek(-1) != '\n') ||
+        !matchAt(command, m_text, m_place, 400).hasMatch())
+        return false;
+    constexpr int maxLines = 50;
+    qsizetype end = m_text.indexOf('\n', m_place);
+    for (int lines = 0; end > 0 && m_text.at(end - 1) == '\\' && lines < maxLines; ++lines)
+        end = m_text.indexOf('\n', end + 1);
+    m_hasRootPrompts = m_hasRootPrompts || (end > 0 && matchAt(reply, m_text, end, 20).hasMatch());
+    if (!m_hasRootPrompts) {
+        m_commentedCommand = m_commentedCommand > 0 ? m_commentedCommand : lineAt(m_place);
+        return false;
+    }
+    m_hasPrompts = m_command.followsPrompt = true;
+    ++m_place;
+    return true;
 }
 
 /// Skips a prompt, etcdctl's "OK", or a setup line from Etcdscope's "Copy As" menu. This is only called where
@@ -110,9 +133,34 @@ bool ExactShell::skipPromptReplyOrSetupLine()
     const QRegularExpressionMatch match = matchAt(decoration, m_text, m_place, 400);
     if (match.captured().contains(ofPowerShell))
         m_dialect = ShellDialect::PowerShell;
-    m_hasPrompts = m_hasPrompts || match.capturedLength(u"prompt") > 0;
+    if (match.capturedLength(u"prompt") > 0)
+        m_hasPrompts = m_command.followsPrompt = true;
     m_place += match.capturedLength();
     return match.hasMatch();
+}
+
+/// Skips a redirection such as `>/dev/null` or `2>&1`, which writes no file.
+bool ExactShell::skipDiscardedOutput()
+{
+    static const QRegularExpression discards(
+        uR"(^(?:[12&]?>>?[ \t]*/dev/null|[12]?>&[12])(?=[\s;|&)]|\z))"_s);
+    if (!isPosix() || !isAnyOf(peek(), "12&>"))
+        return false;
+    const QRegularExpressionMatch match = matchAt(discards, m_text, m_place, 40);
+    m_command.isSilenced = m_command.isSilenced || (match.hasMatch() && !match.captured().startsWith(u'2'));
+    m_place += match.capturedLength();
+    return match.hasMatch();
+}
+
+QByteArrayView ExactShell::skipOutput()
+{
+    static const QRegularExpression prompt(u"^(?:"_s + promptPattern() + uR"(|# [^\n]*\betcdctl ))"_s);
+    const qsizetype begin = m_place;
+    while (isReading() && peek(-1) == '\n' && !matchAt(prompt, m_text, m_place, 400).hasMatch()) {
+        const qsizetype end = m_text.indexOf('\n', m_place);
+        m_place = end < 0 ? m_text.size() : end + 1;
+    }
+    return QByteArrayView(m_text).first(m_place).sliced(begin);
 }
 
 qint64 ExactShell::lineAt(qsizetype place)
@@ -153,6 +201,7 @@ void ExactShell::endWord()
 std::optional<ExactShell::Command> ExactShell::next()
 {
     m_command = std::exchange(m_following, {});
+    const bool isAlternative = std::exchange(m_followsOr, false);
     skipBlanks(true);
     while (isReading() && m_depth == 0 && !m_command.input && m_outer.isEmpty() &&
            ((isPowerShell() && skip(";")) || skipPromptReplyOrSetupLine()))
@@ -184,6 +233,9 @@ std::optional<ExactShell::Command> ExactShell::next()
         readWords();
     }
     endCommand();
+    if (isAlternative && !m_command.fault)
+        m_command.fault = ShellFault{Cause::Condition, m_command.line};
+    m_followsOr = m_followsOr || (isAlternative && m_command.isPiped);
     return std::move(m_command);
 }
 
@@ -198,7 +250,11 @@ void ExactShell::readWords()
         m_place += declared.capturedLength();
     }
     m_command.isAssignment = isPosix() && (!declares || declared.capturedLength(1) > 0);
-    for (skipBlanks(); !isAtCommandEnd(); skipBlanks()) {
+    for (skipBlanks();; skipBlanks()) {
+        if (skipDiscardedOutput())
+            continue;
+        if (isAtCommandEnd())
+            break;
         const QRegularExpressionMatch match = declares || m_command.isAssignment
                                                   ? matchAt(assignment, m_text, m_place, 200)
                                                   : QRegularExpressionMatch();
@@ -218,8 +274,12 @@ void ExactShell::readWords()
         }
     }
     const bool isInPipe = (peek() == '|' && peek(1) != '|') || (m_command.input && !m_isPipedSubshell);
-    if ((declares || m_command.isAssignment) && !isInPipe)
-        m_variables->values.insert(m_assigned);
+    for (const auto [name, value] : m_assigned.asKeyValueRange()) {
+        QHash<QByteArray, QList<Word>> &values = m_variables->values;
+        if ((declares || m_command.isAssignment) && !isInPipe &&
+            (values.size() < maxVariables || values.contains(name)))
+            values.insert(name, value);
+    }
     m_assigned.clear();
 }
 
@@ -237,14 +297,18 @@ void ExactShell::readAssignment(const QByteArray &name)
 void ExactShell::readArray(const QByteArray &name, bool appends)
 {
     const qsizetype start = m_place - 1;
-    const QList<Word> before = std::exchange(m_command.words, {});
+    QList<Word> before = std::exchange(m_command.words, {});
     if (appends)
         m_command.words = m_variables->values.value(name, {Word{.text = '$' + name, .isKnown = false}});
     for (skipBlanks(true); !isAtWordEnd(); skipBlanks(true))
         readWord(true);
     if (!skip(")") || !isAtWordEnd())
         refuse(Cause::Special, start, 1);
-    m_assigned.insert(name, std::exchange(m_command.words, before));
+    if (m_command.words.size() > maxArraySize) {
+        refuse(Cause::LongArray, start);
+        m_command.words = {Word{.text = '$' + name, .isKnown = false}};
+    }
+    m_assigned.insert(name, std::exchange(m_command.words, std::move(before)));
     m_command.words += Word{.text = name + '=' + m_text.mid(start, m_place - start), .isArray = true};
 }
 
@@ -302,7 +366,9 @@ void ExactShell::readHereDocument()
             typed.reset();
     }
     const bool expands = match.capturedLength(2) == 0;
-    if (!isEnded || (expands && body.endsWith("\\\n")))
+    if (!isEnded)
+        refuse(Cause::OpenDocument, m_place - match.capturedLength() + match.capturedStart(3), mark.size());
+    else if (expands && body.endsWith("\\\n"))
         refuse(Cause::Redirection, m_place);
     ExactShell inner(body, *m_variables);
     inner.m_depth = m_depth + 1;
@@ -325,16 +391,22 @@ void ExactShell::endCommand()
     if (m_command.words.isEmpty() && !endsSubshell) // a real shell would report a syntax error here
         refuse(m_command.input ? Cause::Pipe : Cause::Special, m_place, 1);
     if (skip("||")) {
-        refuse(Cause::Pipe, m_place);
+        m_following.isChained = m_followsOr = true;
     } else if (skip("|")) {
         const std::optional<QByteArray> output =
-            isPosix() && !endsSubshell ? shellOutputOf(m_command) : std::nullopt;
+            isPosix() && !endsSubshell && !m_command.isSilenced ? shellOutputOf(m_command) : std::nullopt;
         m_command.isPiped = true;
         m_following = {.input = output ? Word{*output} : m_command.input.value_or(Word{}),
                        .inputLine = m_command.input ? m_command.inputLine : m_command.line,
-                       .hasDocument = m_command.hasDocument};
+                       .hasDocument = m_command.hasDocument,
+                       .isChained = m_command.isChained,
+                       .followsPrompt = m_command.followsPrompt};
         m_following.input->isKnown = output.has_value();
-    } else if (!skip(";") && !skip("&&") && peek() != '\n' && (peek() != ')' || m_depth == 0)) {
+    } else if (skip("&&")) {
+        m_following.isChained = true;
+        if (m_isPipedSubshell && m_command.isAssignment)
+            m_following = {.input = m_command.input, .inputLine = m_command.inputLine, .isChained = true};
+    } else if (!skip(";") && peek() != '\n' && (peek() != ')' || m_depth == 0)) {
         refuse(Cause::Special, m_place, 1);
         m_place += isAtCommandEnd() ? 1 : 0;
     } else if (m_isPipedSubshell && m_command.isAssignment) { // the input waits for a command that reads it
@@ -367,7 +439,7 @@ std::optional<QByteArray> ExactShell::readCommandsAndPredictOutput(char closing)
         const std::optional<QByteArray> printed = command ? shellOutputOf(*command) : std::nullopt;
         if (!command || !printed)
             return std::nullopt;
-        output += command->isPiped ? QByteArray() : *printed;
+        output += command->isPiped || command->isSilenced ? QByteArray() : *printed;
         inner.m_assigned = m_assigned;
     }
     m_place = inner.m_place;

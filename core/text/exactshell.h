@@ -25,6 +25,9 @@ struct ShellFault
         PowerShellQuote,
         OpenQuote,
         TextAfterQuote,
+        OpenDocument, ///< a here document lacks its last line, `detail`
+        Condition,    ///< whether the command runs depends on the result of another one
+        LongArray,    ///< an array has more than ExactShell::maxArraySize words
     };
 
     Cause cause = Cause::Special;
@@ -41,6 +44,10 @@ struct ShellFault
 class ExactShell final
 {
 public:
+    // Each use copies an array, and each subshell the variables. Further variables stay unknown.
+    static constexpr qsizetype maxArraySize = 1'000;
+    static constexpr qsizetype maxVariables = 1'000;
+
     struct Word
     {
         QByteArray text = {};
@@ -61,6 +68,9 @@ public:
         bool isAssignment = false;      ///< it only sets or exports variables
         bool isPiped = false;           ///< its output is the input of the next command
         bool isAttached = false;        ///< no blank parts it from the command before, as in "a&b"
+        bool isSilenced = false;        ///< its output goes to /dev/null or to the error output
+        bool isChained = false;         ///< it follows `&&` or `||`
+        bool followsPrompt = false;
         /// The first fault. An unknown variable counts only if there is no other.
         std::optional<ShellFault> fault = {};
     };
@@ -79,12 +89,18 @@ public:
     /// Returns the next command; nothing at the end of the text. Skips prompts, comments, etcdctl's "OK", and
     /// the setup lines that our Copy As command writes.
     [[nodiscard]] std::optional<Command> next();
+    /// Skips what the last command has printed in a pasted terminal, up to the next prompt, and returns it.
+    QByteArrayView skipOutput();
+    /// The first line of a pasted terminal that has an etcdctl command after `#`, and was taken for a comment
+    /// although `#` may be root's prompt; 0 = none.
+    [[nodiscard]] qint64 doubtfulComment() const { return m_hasPrompts ? m_commentedCommand : 0; }
     /// This includes the line end and the here document of the last command.
     [[nodiscard]] qsizetype bytesRead() const { return m_place; }
     /// Whether the text ended inside a quote.
     [[nodiscard]] bool isCut() const { return m_isCut; }
 
-    /// A regular expression for a shell prompt and the space after it. A lone `#` is a comment, not a prompt.
+    /// A regular expression for a shell prompt and the space after it. It does not match a lone `#`, which
+    /// is only a prompt if etcdctl's "OK" follows its command.
     [[nodiscard]] static QString promptPattern();
 
 private:
@@ -100,7 +116,9 @@ private:
     bool skip(QByteArrayView expected);
     bool skipContinuation();
     void skipBlanks(bool skipsLineEnds = false);
+    bool skipRootPrompt();
     bool skipPromptReplyOrSetupLine();
+    bool skipDiscardedOutput();
     qint64 lineAt(qsizetype place);
     void refuse(Cause cause, qsizetype place, qsizetype length = 0);
     void addUnknown(Cause cause, const QByteArray &written, const QByteArray &missing = {});
@@ -138,9 +156,12 @@ private:
     QHash<QByteArray, QList<Word>> m_assigned;     // by this command; they count from its end
     QList<QHash<QByteArray, QList<Word>>> m_outer; // the variables outside each open subshell
     bool m_isPipedSubshell = false;
+    bool m_followsOr = false;
     qsizetype m_documentBegin = 0; // of the here document that follows this line; 0 = none
     qsizetype m_documentEnd = 0;
+    qint64 m_commentedCommand = 0; // the first line with an etcdctl command in a comment
     bool m_hasPrompts = false;
+    bool m_hasRootPrompts = false;
     bool m_isCut = false;
 };
 

@@ -93,7 +93,8 @@ void AppSource::analyzeInstallations(const std::shared_ptr<const Held> &held)
     });
     // The keys of a file can be in any order, so no range is complete until the whole file has been read.
     if (m_isFile)
-        m_ranges = m_isRead ? m_ranges.within(KeyRange::prefix(m_facts.prefix)) : KeyRanges();
+        m_ranges =
+            m_isRead ? m_ranges.within(KeyRange::prefix(m_facts.prefix)).minus(m_facts.unread) : KeyRanges();
     const KeyRanges known = m_isRead || held->entries.empty()
                                 ? m_ranges
                                 : m_ranges.minus(KeyRange::from(successorOf(held->entries.back().key)));

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/exportlines.h"
 
+#include "core/base/printable.h"
 #include "core/base/utf8.h"
 #include "core/values/content/notation.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
 
 #include <algorithm>
 
@@ -15,6 +19,17 @@ QByteArray hexId(quint64 id)
     return '"' + QByteArray::number(id, 16).rightJustified(16, '0') + '"';
 }
 
+QByteArray jsonOfRanges(const KeyRanges &ranges)
+{
+    QJsonArray all;
+    for (const KeyRange &range : ranges) {
+        const QByteArray end =
+            range.extent == KeyRange::Extent::Single ? successorOf(range.begin) : range.end;
+        all += QJsonValue(QJsonArray{printable(range.begin), printable(end)});
+    }
+    return QJsonDocument(all).toJson(QJsonDocument::Compact);
+}
+
 QByteArray startOfHead(const SourceFacts &facts)
 {
     QByteArray text =
@@ -24,11 +39,24 @@ QByteArray startOfHead(const SourceFacts &facts)
         (facts.isPositionKnown ? QByteArray::number(facts.position.value) : QByteArray("null")) + ',';
     if (facts.completeness != Completeness::Complete)
         text.append(R"("salvaged":")").append(salvageMark(facts.completeness)).append("\",");
+    if (!facts.unread.isEmpty())
+        text.append(R"("unread":)").append(jsonOfRanges(facts.unread)).append(',');
     appendExportedBytes(text, "prefix", facts.prefix);
     return text;
 }
 
 } // namespace
+
+KeyRanges unreadRangesOfHead(const QJsonArray &unread)
+{
+    std::vector<KeyRange> ranges;
+    for (const QJsonValue &pair : unread) {
+        const QByteArray begin = fromPrintable(pair[0].toString());
+        const QByteArray end = fromPrintable(pair[1].toString());
+        ranges.push_back(end.isEmpty() ? KeyRange::from(begin) : KeyRange::span(begin, end));
+    }
+    return KeyRanges(std::move(ranges));
+}
 
 void appendExportedBytes(QByteArray &text, const char *name, QByteArrayView bytes)
 {

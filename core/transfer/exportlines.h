@@ -5,6 +5,8 @@
 
 #include <QByteArray>
 
+class QJsonArray;
+
 namespace etcdscope {
 
 // An export is JSON Lines: a head, and then a line for each key. docs/file-formats.md describes it.
@@ -26,5 +28,7 @@ struct ExportCounts
 void appendExportedBytes(QByteArray &text, const char *name, QByteArrayView bytes);
 /// Appends the line of one key, with its line end.
 void appendKeyLine(QByteArray &text, const SourcePart &part, qsizetype i);
+/// Reads the member "unread" of a head: pairs of a first key and an end, which is empty if there is none.
+[[nodiscard]] KeyRanges unreadRangesOfHead(const QJsonArray &unread);
 
 } // namespace etcdscope

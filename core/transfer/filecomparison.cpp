@@ -34,8 +34,9 @@ void FileComparison::readNext()
     // Start reading the current keys only now, because they are limited to the file's prefix, which is not
     // certain until the file's first key has been read.
     if (!m_sources[*side])
-        m_sources[1] =
-            KeySource::open({.ranges = m_ranges.within(KeyRange::prefix(file().facts().prefix))}, &m_present);
+        m_sources[1] = KeySource::open(
+            {.ranges = m_ranges.within(KeyRange::prefix(file().facts().prefix)).minus(file().facts().unread)},
+            &m_present);
     m_reading = m_sources[*side]->next();
     m_reading.then(this, [this, side = *side](const Result<SharedPart> &part) { comparePart(side, part); });
 }

@@ -142,6 +142,7 @@ struct FileSource::Reading
         facts.clusterId = head.clusterId;
         facts.position = {head.revision};
         facts.prefix = head.prefix;
+        facts.unread = facts.import.head.unread;
         facts.completeness = std::max(head.completeness, facts.import.head.completeness);
         const qint64 announced = facts.import.isPartial ? -1 : facts.import.head.keys;
         const qint64 inNoPart = repeatedKeys + replacedKeys + filledDirectories;

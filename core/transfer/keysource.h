@@ -69,6 +69,8 @@ struct SourceFacts
     /// Of a source that isFiltered(): a bit for each key that was looked at, set if it is wanted.
     std::optional<QBitArray> picks = {};
     Completeness completeness = Completeness::Complete; ///< of the store, or as the head of a file says
+    /// The part of the wanted keys that lay outside the user's permissions or the session's scope.
+    KeyRanges unread = {};
     bool isPositionKnown = true; ///< if not, `position` only serves to read the same keys again
 
     /// Whether SourcePart::ended may stand for a time to live that is not known.

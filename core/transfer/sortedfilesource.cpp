@@ -18,7 +18,7 @@ Call<SharedPart> SortedFileSource::next()
         for (; !m_held.empty() && part->keys.size() < maxKeys; m_held.erase(m_held.begin())) {
             const auto &[held, i] = m_held.begin()->second;
             part->keys.append(m_held.begin()->first, held->keys.value(i), held->keys.at(i));
-            part->seconds.push_back(0);
+            part->seconds.push_back(held->seconds[size_t(i)]);
         }
         return answered<SharedPart>(part->keys.isEmpty() ? SharedPart() : part);
     }
@@ -26,6 +26,8 @@ Call<SharedPart> SortedFileSource::next()
         m_file = open({.file = m_path, .stamp = m_facts.stamp}, nullptr);
     return m_file->next().transform([this](const Result<SharedPart> &part) {
         m_facts = m_file->facts();
+        if (!m_prefix.isEmpty() && !m_facts.unread.isEmpty()) // its ranges do not fit the renamed keys
+            m_facts.unread = KeyRange::prefix(m_prefix);
         m_failure = m_file->failure();
         m_finishedPasses += part && !*part ? 1 : 0;
         return part ? Result<SharedPart>(countOrCollectKeysInRange(*part)) : part;
@@ -44,14 +46,15 @@ SharedPart SortedFileSource::countOrCollectKeysInRange(const SharedPart &part)
                 m_counts.firstOutside = key;
             continue;
         }
-        if (isFirstPass)
+        if (isFirstPass) {
             m_isSorted = m_isSorted && std::exchange(m_lastKey, key) <= key;
-        else if (m_isSorted)
+        } else if (m_isSorted) {
             wanted->keys.append(key, part->keys.value(i), part->keys.at(i));
-        else
+            wanted->seconds.push_back(part->seconds[size_t(i)]);
+        } else {
             m_held.try_emplace(key, part, i);
+        }
     }
-    wanted->seconds.resize(size_t(wanted->keys.size()));
     return wanted;
 }
 

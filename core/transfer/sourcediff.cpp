@@ -114,7 +114,7 @@ std::vector<UnequalKey> SourceDiff::add(size_t side, SharedPart part)
     for (auto &[left, right] = m_sides; (left.part || right.part) && !neededSide();) {
         const int order = !left.part ? 1 : !right.part ? -1 : key(left).compare(key(right));
         const bool hasOtherExpiry =
-            order == 0 && m_comparesExpiry &&
+            order == 0 && (m_comparesExpiry || seconds(left) != 0) &&
             expiriesDiffer(seconds(left), seconds(right), isLeased(left) && isLeased(right));
         if (order != 0 || hasOtherExpiry || value(left) != value(right))
             found.push_back({key(order <= 0 ? left : right).toByteArray(),
@@ -139,7 +139,9 @@ UnifiedDiff UnifiedDiff::of(const UnequalKey &key, const FormatRules &rules)
                            ? UnifiedDiff()
                            : unifiedDiffOf(pair, pair.difference(), key.values[0] && key.values[1], false);
     const auto ttl = [](qint64 seconds) {
-        return seconds == 0 ? QByteArray("none") : QByteArray::number(std::max<qint64>(seconds, 0));
+        return seconds == 0  ? QByteArray("none")
+               : seconds < 0 ? QByteArray("unknown")
+                             : QByteArray::number(seconds);
     };
     if (key.seconds[0] != key.seconds[1])
         diff.ttls = {ttl(key.seconds[0]), ttl(key.seconds[1])};

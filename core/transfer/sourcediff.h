@@ -21,7 +21,8 @@ struct UnequalKey
 class SourceDiff final
 {
 public:
-    /// Also reports keys that expire differently. Only for two key spaces, since few files store that.
+    /// Says that a key without an expiry on the old side is permanent. Without this, the old side may just
+    /// not store it, so the expiry is only compared where that side has one.
     void compareExpiry() { m_comparesExpiry = true; }
     /// The side (0 or 1) whose next batch must be passed to add(); std::nullopt after both have ended.
     [[nodiscard]] std::optional<size_t> neededSide() const;
@@ -52,7 +53,7 @@ struct UnifiedDiff
     // Differences that the hunks do not show, as {old, new}. A pair is empty if both sides agree.
     std::array<QByteArray, 2> lineEnds = {};       ///< "LF", "CRLF", "CR", or several, such as "LF+CRLF"
     std::array<QByteArray, 2> byteOrderMarks = {}; ///< the name of the character set, or "none"
-    std::array<QByteArray, 2> ttls = {};           ///< seconds, or "none"
+    std::array<QByteArray, 2> ttls = {};           ///< seconds, "none" or "unknown"
 
     /// Diffs the key's two values, with secrets masked. A changed secret still shows. Call it on a worker.
     [[nodiscard]] static UnifiedDiff of(const UnequalKey &key, const FormatRules &rules);

@@ -97,6 +97,7 @@ StoreSource::StoreSource(const SourceChoice &choice, KeySpace *keys)
         m_facts.isPositionKnown = salvaged->reportsTrueRevisionAt(choice.at);
     m_readsValues = !choice.namesOnly || readsValues(Query(choice.query), keys->store().features());
     const KeyRanges ranges = choice.ranges.within(keys->feed().ranges());
+    m_facts.unread = choice.ranges.minus(ranges);
     if (!keys->store().features().pages) {
         std::vector<KeyRange> listed(ranges.begin(), ranges.end());
         for (const QByteArray &path : choice.hidden) {

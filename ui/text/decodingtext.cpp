@@ -2,6 +2,7 @@
 #include "ui/text/decodingtext.h"
 
 #include "core/text/yamlparser.h"
+#include "core/values/content/errorcauses.h"
 #include "ui/text/encryptiontext.h"
 #include "ui/text/format.h"
 #include "ui/text/formatname.h"
@@ -72,6 +73,12 @@ QString DecodingText::problem(const DecodingError &error)
     case DecodingProblem::NoSchema:
         if (error.detail == QLatin1String(YamlParser::Problem::tabIndentation))
             return tr("the line is indented with a tab, but YAML needs spaces");
+        if (error.detail == errorcause::nonNumber)
+            return tr("JSON has no NaN or Infinity");
+        if (error.detail == errorcause::noBreakSpace)
+            return tr("a no-break space stands in place of a space");
+        if (error.detail == errorcause::carriageReturn)
+            return tr("a line ends with CR alone, not with LF or CRLF");
         return error.detail.isEmpty() ? tr("malformed") : error.detail;
     case DecodingProblem::Encrypted:
         return tr("encrypted with %1").arg(EncryptionText::name(encryptionOfError(error)));

@@ -24,7 +24,30 @@ public:
     static QString of(const ImportFault &fault);
     static QString of(const TransferFailure &failure);
     static QString separatorNames(const QString &characters);
+    static QString numbersOf(const LineList &lines);
+
+private:
+    static QString ofFirstLine(const ImportFault &fault);
 };
+
+QString ImportFaultText::numbersOf(const LineList &lines)
+{
+    QStringList numbers;
+    for (const qint64 line : lines.first)
+        numbers += QString::number(line);
+    if (lines.count > lines.first.size())
+        numbers += QStringLiteral("…");
+    return numbers.join(tr(", "));
+}
+
+QString ImportFaultText::of(const ImportFault &fault)
+{
+    if (fault.laterLines.count == 0)
+        return ofFirstLine(fault);
+    return ofFirstLine(fault) + u' ' +
+           tr("%n more line(s) cannot be read either: %1.", nullptr, int(fault.laterLines.count))
+               .arg(numbersOf(fault.laterLines));
+}
 
 QString ImportFaultText::separatorNames(const QString &characters)
 {
@@ -34,7 +57,7 @@ QString ImportFaultText::separatorNames(const QString &characters)
     return names.join(tr(", "));
 }
 
-QString ImportFaultText::of(const ImportFault &fault)
+QString ImportFaultText::ofFirstLine(const ImportFault &fault)
 {
     using enum ImportFault::Cause;
     const QString line = formatNumber(fault.line);
@@ -85,6 +108,16 @@ QString ImportFaultText::of(const ImportFault &fault)
             .arg(line, fault.detail);
     case BadNumber:
         return tr("Line %1 has a number that JSON does not allow, such as 007. Put it in quotes.").arg(line);
+    case NotANumber:
+        return tr("Line %1 has NaN or Infinity, which JSON does not have. Write null, or put it in quotes.")
+            .arg(line);
+    case HugeExponent:
+        return tr("Line %1 has a number whose exponent is too large to be read. Put it in quotes.").arg(line);
+    case RepeatedNames:
+        return tr("At line %1, the names of the parents would make the keys over %2 times as large as the "
+                  "file. "
+                  "Shorten them, or import the nested parts as values.")
+            .arg(line, limit);
     case JsonTooDeep:
     case YamlTooDeep:
         return tr("Line %1 is nested too deeply. The limit is %2 levels.").arg(line, limit);
@@ -213,6 +246,16 @@ QString ImportFaultText::of(const ImportFault &fault)
                   "keeps "
                   "it. Remove the prompt, and write the value as it should be stored.")
             .arg(line);
+    case OpenDocument:
+        return tr("The here document of line %1 does not end. Add a line with only %2 after its text.")
+            .arg(line, name);
+    case ShellCondition:
+        return tr("Whether line %1 runs depends on another command, but an import runs no commands. Take it "
+                  "out of its condition or loop.")
+            .arg(line);
+    case LongArray:
+        return tr("The array in line %1 has more than %2 words. Write out the commands instead.")
+            .arg(line, limit);
     case OtherCommand:
         return tr("Line %1 is not an etcdctl put command. Remove it, or start it with #.").arg(line);
     case PutArguments:
@@ -270,6 +313,26 @@ QString separatorName(char separator)
     default:
         return QStringLiteral("“%1”").arg(QLatin1Char(separator));
     }
+}
+
+QString skippedLinesText(const ImportFacts &facts)
+{
+    QStringList sentences;
+    if (facts.skippedLines.count > 0)
+        sentences += ImportFaultText::tr("Commands that change no key were skipped in %n line(s): %1.",
+                                         nullptr, int(facts.skippedLines.count))
+                         .arg(ImportFaultText::numbersOf(facts.skippedLines));
+    if (facts.doubtfulLine > 0 && facts.used.format == ImportFormat::EtcdctlPuts)
+        sentences +=
+            ImportFaultText::tr("Line %1 was taken for a comment. If its # is a prompt, remove the #.")
+                .arg(formatNumber(facts.doubtfulLine));
+    return sentences.join(u' ');
+}
+
+QString unreadKeysText()
+{
+    return ImportFaultText::tr("Whoever exported the file could not read all keys of its folder, so keys "
+                               "that it lacks may have existed.");
 }
 
 QString partialFileText(const ImportFacts &facts)

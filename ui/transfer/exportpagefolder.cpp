@@ -96,7 +96,9 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
                 u' ' +
                 tr("Skipped %Ln expiring key(s), because a file cannot store a TTL. JSON Lines keeps TTLs.",
                    nullptr, int(plan.expiring));
-        if (m_compared.completeness != Completeness::Complete)
+        if (!m_compared.unread.isEmpty())
+            missing += u' ' + tr("Keys outside this session's scope are skipped.");
+        if (m_compared.completeness != Completeness::Complete || !m_compared.unread.isEmpty())
             missing +=
                 u' ' +
                 tr("The folder does not record this, so do not delete keys because their files are missing.");

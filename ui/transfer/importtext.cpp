@@ -105,6 +105,10 @@ QStringList ImportText::warnings(const ImportFacts &facts)
                               "decoded them, import etcdctl’s own output instead.");
     if (facts.isPartial)
         sentences += partialFileText(facts);
+    if (!facts.head.unread.isEmpty())
+        sentences += unreadKeysText();
+    if (const QString skipped = skippedLinesText(facts); !skipped.isEmpty())
+        sentences += skipped;
     if (facts.guardedCells > 0 && facts.used.removesGuards != true)
         sentences += tr("%Ln cell(s) will keep an apostrophe that guards against formulas.", nullptr,
                         int(facts.guardedCells));

@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/exportlines.h"
 #include "core/transfer/import/jsonkeyreader.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
 
 #include <algorithm>
 #include <utility>
@@ -49,6 +53,9 @@ private:
         else
             addKeyCount();
         head.completeness = std::max(head.completeness, completenessOfMark(m_record.text("salvaged")));
+        for (const KeyRange &range :
+             unreadRangesOfHead(QJsonDocument::fromJson(m_record.text("unread")).array()))
+            head.unread = head.unread.with(range);
         proposePrefix(bytesOf("prefix", "prefixBase64").value_or(QByteArray()));
     }
 
@@ -134,7 +141,7 @@ private:
     JsonRecord m_record{m_json,
                         {"key", "value", "keyBase64", "valueBase64", "directory", "lease", "ttl", "format",
                          "version", "api", "cluster", "revision", "prefix", "prefixBase64", "keys", "name",
-                         "salvaged", "countAtEnd"}};
+                         "salvaged", "unread", "countAtEnd"}};
     qint64 m_awaitedCounts = 0; // headers of `find --json` whose last line has not come yet
     bool m_isAtStart = true;
     bool m_hasHead = false;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/store/completeness.h"
+#include "core/store/keyranges.h"
 #include "core/text/textinput.h"
 #include "core/values/content/decodingerror.h"
 
@@ -83,6 +84,26 @@ struct SkippedFile
     QByteArray key = {}; ///< the key that this path maps to; a linked folder may have more keys below it
 };
 
+/// Lines that a message names.
+struct LineList
+{
+    static constexpr qsizetype maxNamed = 30;
+
+    QList<qint64> first = {};
+    qint64 count = 0;
+    qint64 last = 0;
+
+    /// Call it with ascending lines. A repeated line counts once.
+    void add(qint64 line)
+    {
+        if (line <= last)
+            return;
+        last = line;
+        if (++count <= maxNamed)
+            first += line;
+    }
+};
+
 /// What a file's header says about the origin of its keys; see SourceFacts.
 struct FileHead
 {
@@ -92,6 +113,7 @@ struct FileHead
     QByteArray prefix = {}; ///< the keys' common prefix; shortened when a key does not begin with it
     qint64 keys = -1;       ///< the announced number of keys, summed over all headers; -1 = unknown
     Completeness completeness = Completeness::Complete; ///< whether keys are lost, by the worst header
+    KeyRanges unread = {};                              ///< see SourceFacts::unread
 };
 
 /// What a reader has found out about a file. Counts and flags are final only after the last key.
@@ -106,9 +128,11 @@ struct ImportFacts
     bool hasTtlColumn = false;     ///< Csv: there is a column "ttl", which ImportChoice::takesTtl can use
     QList<int> unusedColumns = {}; ///< Csv: indexes of columns whose text is not imported; at most 10
     /// The first line that other programs may read differently; 0 = none. In Csv it has a backslash escape,
-    /// and in Env an escape or a comment. In Ini, its value has a comment after it or spans lines.
+    /// and in Env an escape or a comment. In Ini, its value has a comment after it or spans lines. For
+    /// EtcdctlPuts, see ExactShell::doubtfulComment().
     qint64 doubtfulLine = 0;
-    qint64 backtickLine = 0; ///< Env: the first line with a backtick outside of quotes; 0 = none
+    qint64 backtickLine = 0;    ///< Env: the first line with a backtick outside of quotes; 0 = none
+    LineList skippedLines = {}; ///< EtcdctlPuts: those with a command that changes no key
     /// EtcdctlJson: no key of a response has a value, as with `--keys-only`. This is set before the first key
     /// of that response is returned.
     bool hasNoValues = false;
@@ -147,6 +171,8 @@ struct ImportFault
         BadEscape,       ///< an invalid backslash escape, as in a Windows path
         HalfCharacter,   ///< the escape `detail`, such as `\ud83d`, is half of a surrogate pair
         BadNumber,       ///< an invalid number, such as 007 or 1.2.3, which needs quotes
+        NotANumber,      ///< NaN or Infinity, which JSON does not have
+        HugeExponent,    ///< a number's exponent does not fit into 32 bits
         JsonTooDeep,     ///< nested more than `limit` levels deep
         LongValue,       ///< a name or a value has more than `limit` bytes
         NoObject,        ///< the format needs an object here, but the file has another type
@@ -168,7 +194,8 @@ struct ImportFault
         UnknownTag,    ///< the tag `detail` is application-specific, such as "!include"
         BadBinary,     ///< a `!!binary` value is not Base64
         YamlTooDeep,   ///< nested more than `limit` levels deep
-        YamlExpansion, ///< aliases or repeated key prefixes expand to `size` bytes, more than `limit`
+        YamlExpansion, ///< aliases expand to `size` bytes, more than `limit`
+        RepeatedNames, ///< see RepeatedNames; also for JSON, TOML and INI
 
         // CSV.
         UnclearSeparator, ///< each character of `detail` could be the separator; the user must choose
@@ -199,6 +226,9 @@ struct ImportFault
         ShellRedirection,
         ShellSpecial, ///< the character `detail` is not quoted, and shells treat it differently or expand it
         PowerShellQuote, ///< `\"` after a PowerShell prompt, which its versions read differently
+        OpenDocument,    ///< a here document lacks its last line, `detail`
+        ShellCondition,  ///< the command only runs after a certain result of another one
+        LongArray,       ///< an array has more than `limit` words
         OtherCommand,    ///< the command is not `etcdctl put`
         PutArguments,    ///< the command does not have exactly a key and a value
         PutOption,       ///< an option is unknown, lacks its value, or cannot be imported
@@ -221,6 +251,7 @@ struct ImportFault
     QString otherPath = {};
     QString systemReason = {};
     DecodingError decoding = {};
+    LineList laterLines = {}; ///< of a script: the other lines that cannot be read
 };
 
 } // namespace etcdscope

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/import/jsonstream.h"
 
+#include "core/values/content/errorcauses.h"
+
+#include <QRegularExpression>
+
 #include "core/base/utf8.h"
 #include "core/transfer/import/keyreader.h"
 
@@ -58,6 +62,12 @@ bool JsonStream::failAtError()
     const size_t comma = gap.find(',');
     if (m_depth == 0 ? code == ',' : comma != std::string_view::npos && (code == '}' || code == ']'))
         return fail(TrailingComma, {}, lineAt(std::min(comma, start)));
+    const std::string_view word = m_rest.substr(start, 100);
+    if (startsWithNonNumber(word))
+        return fail(NotANumber, {}, line);
+    static const QRegularExpression hugeNumber(QStringLiteral(R"(^-?(0|[1-9]\d*)(\.\d+)?[eE][-+]?\d{10})"));
+    if (QString::fromLatin1(QByteArrayView(word)).contains(hugeNumber))
+        return fail(HugeExponent, {}, line);
     const Kind last = lastKind();
     const bool isLetter = code < 0x80 && QChar::isLetter(code);
     if (isLetter || (code >= '0' && code <= '9') || code == '-' || code == '+' || code == '.') {

@@ -35,6 +35,29 @@ struct ImportedKey
     return {.cause = ImportFault::Cause::Text, .line = fault.line, .text = fault};
 }
 
+/// Limits how much a reader of nested names repeats: each key gets the names of all its parents, so a long
+/// name above many short keys would make a small file huge.
+class RepeatedNames final
+{
+public:
+    static constexpr qint64 freeBytes = qint64(4) * 1024 * 1024;
+    static constexpr qint64 maxFactor = 64;
+
+    /// Counts a key that repeats `parentBytes`, and adds `ownBytes` of its name and value. Returns the fault
+    /// if more was repeated than freeBytes, plus maxFactor times what the keys have added.
+    [[nodiscard]] std::optional<ImportFault> add(qint64 parentBytes, qint64 ownBytes, qint64 line)
+    {
+        constexpr qint64 punctuation = 4;
+        m_room += maxFactor * (ownBytes + punctuation) - parentBytes;
+        if (m_room >= 0)
+            return std::nullopt;
+        return ImportFault{.cause = ImportFault::Cause::RepeatedNames, .line = line, .limit = maxFactor};
+    }
+
+private:
+    qint64 m_room = freeBytes;
+};
+
 /// Opens ImportChoice::pasted, or else the file, in the chosen character set.
 [[nodiscard]] inline std::unique_ptr<TextInput>
 openImportedText(const QString &path, const ImportChoice &choice, TextOptions options)

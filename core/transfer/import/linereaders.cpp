@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/text/textinput.h"
 #include "core/transfer/import/textreaders.h"
+#include "core/values/content/errorcauses.h"
 #include "core/values/content/formats/formats.h"
 #include "core/values/content/notation.h"
 #include "core/values/content/settingstext.h"
@@ -111,6 +112,9 @@ public:
             m_facts.hasNested = m_facts.hasNested || isTable;
             if (path.isEmpty())
                 return fail({ImportFault::Cause::RowWithoutKey, line});
+            if (const auto fault =
+                    m_repeated.add(level.path.size(), std::ssize(name.text) + std::ssize(value.text), line))
+                return fail(*fault);
             if (!isTable || !m_facts.used.splitsNested)
                 return ImportedKey{.key = path, .value = textOf(value, line), .line = line};
             m_levels.push_back({&value, path});
@@ -143,6 +147,7 @@ private:
         m_levels = {{&m_root}};
         if (coding.error) {
             coding.error->step = QString::fromLatin1(decoder.name);
+            nameCauseOfError(*coding.error, m_text);
             const bool isDeep = coding.error->problem == DecodingProblem::TooDeep;
             fail({.cause = isDeep ? ImportFault::Cause::JsonTooDeep : ImportFault::Cause::Undecodable,
                   .line = errorInText(coding.error->problem, coding.error->offset, m_text).line,
@@ -170,6 +175,7 @@ private:
     QByteArray m_text;
     std::vector<quint32> m_lineStarts; // empty before begin()
     Datum m_root;
+    RepeatedNames m_repeated;
     std::vector<Level> m_levels;
 };
 

@@ -26,7 +26,12 @@ private:
                 else
                     m_json.fail(ImportFault::Cause::NoObject);
             } else if (m_json.next()) {
-                return readMember();
+                const qsizetype parent = m_pathSizes.empty() ? 0 : m_pathSizes.back();
+                ImportedKey key = readMember();
+                if (const auto fault =
+                        m_repeated.add(parent, key.key.size() - parent + key.value.size(), key.line))
+                    m_json.fail(*fault);
+                return key;
             } else if (!m_pathSizes.empty()) {
                 m_pathSizes.pop_back();
             }
@@ -66,6 +71,7 @@ private:
             m_path += QByteArrayView(m_json.name());
     }
 
+    RepeatedNames m_repeated;
     QByteArray m_path;
     std::vector<qsizetype> m_pathSizes; // the length of m_path for each open nested object
 };

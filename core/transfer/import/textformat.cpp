@@ -183,7 +183,9 @@ bool hasEtcdctlCommands(QByteArrayView start, const QString &fileName)
     if (!start.contains("etcdctl") || !QString::fromLatin1(start).contains(put))
         return isCut &&
                (start.contains("ETCDCTL_") ? lines.count(printing) > 0 : lines.firstLineMatches(printing));
+    static const QRegularExpression afterRootPrompt(uR"((?m)^# .*\betcdctl .*\r?\nOK\r?$)"_s);
     return lines.firstLineMatches(indented) || lines.firstLineMatches(printing) ||
+           (start.startsWith("# ") && QString::fromLatin1(start).contains(afterRootPrompt)) ||
            (!lines.firstLineMatches(linePatterns().yamlEntry) &&
             lines.count(unindented) + lines.count(printing) > 0);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/printable.h"
 #include "core/text/textinput.h"
+#include "core/transfer/exportlines.h"
 #include "core/transfer/import/textreaders.h"
 #include "core/transfer/import/yamlevents.h"
 #include "core/transfer/import/yamltext.h"
@@ -8,6 +9,7 @@
 
 #include <QByteArrayList>
 #include <QHash>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -98,7 +100,8 @@ private:
                         .revision = head["revision"_L1].toInteger(),
                         .prefix = fromPrintable(head["prefix"_L1].toString()),
                         .keys = head["keys"_L1].toInteger(-1),
-                        .completeness = completenessOfMark(head["salvaged"_L1].toString().toUtf8())};
+                        .completeness = completenessOfMark(head["salvaged"_L1].toString().toUtf8()),
+                        .unread = unreadRangesOfHead(head["unread"_L1].toArray())};
     }
 
     void refuseNoBreakSpace(qint64 line)
@@ -200,6 +203,11 @@ private:
         const std::optional<YamlEvent> value = resolved(m_events->next());
         if (!value || !countRepeatedBytes(level.path.size(), name.line))
             return;
+        if (const auto fault =
+                m_repeatedNames.add(level.path.size(), name.text.size() + value->text.size(), name.line)) {
+            fail(*fault);
+            return;
+        }
 
         if (name.isPlain && name.text.startsWith("\u00a0"))
             return refuseNoBreakSpace(name.line);
@@ -340,6 +348,7 @@ private:
     bool m_isAtEnd = false;
     Origin m_origin = Origin::Other;
     qint64 m_unreadBytes = 0; // the total value size in an export's header, minus the values read so far
+    RepeatedNames m_repeatedNames;
     qint64 m_repeatedBytes = 0;
 };
 

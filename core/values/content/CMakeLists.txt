@@ -18,6 +18,8 @@ etcdscope_module(
   escapestyle.h
   externaltext.cpp
   externaltext.h
+  errorcauses.cpp
+  errorcauses.h
   fields.cpp
   fields.h
   fieldvalues.cpp

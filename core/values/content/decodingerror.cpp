@@ -12,7 +12,8 @@ DecodingError errorInText(DecodingProblem problem, qsizetype offset, const QByte
     const char *const begin = text.constData();
     const char *const end = begin + offset;
     const char *lineStart = begin;
-    while (const void *newline = std::memchr(lineStart, '\n', size_t(end - lineStart))) {
+    const char lineEnd = text.contains('\n') ? '\n' : '\r';
+    while (const void *newline = std::memchr(lineStart, lineEnd, size_t(end - lineStart))) {
         lineStart = static_cast<const char *>(newline) + 1;
         ++error.line;
     }

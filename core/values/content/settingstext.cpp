@@ -27,6 +27,7 @@ SettingsText::SettingsText(QByteArrayView text, Use use)
     , m_use(use)
     , m_at(text.startsWith("\xef\xbb\xbf") ? 3 : 0)
 {
+    m_variables.room += 16 * text.size();
 }
 
 std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
@@ -35,12 +36,13 @@ std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
     if (!m_exported.isEmpty() && !m_fault)
         return m_exported.takeFirst();
     Setting setting;
+    bool isExported = false;
     qsizetype exportAt = -1; // where the line begins, if an import may have to read it as a shell does
     for (;; nextLine()) {
         if (!skipToNextSetting("#"))
             return std::nullopt;
         const qsizetype begin = m_at;
-        const bool isExported = skipExport();
+        isExported = skipExport();
         exportAt = isExported && m_use != Use::Decoding ? begin : -1;
         setting = {.line = m_line, .nameBegin = m_at};
         while (m_at < m_text.size() && !isAt("=\r\n\"'") && blankSizeAt(m_at) == 0)
@@ -52,6 +54,8 @@ std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
             return fail(NoName, setting.line, setting.nameBegin);
         if (isAt("="))
             break;
+        if (exportAt >= 0 && setting.name == "\\")
+            return readExportLine(exportAt, setting.line);
         const bool isAlone = m_at >= lineEnd() || isAt("#");
         if (m_use == Use::Decoding && !isAlone && setting.name.size() > 1 && setting.name.endsWith(':')) {
             setting.name.chop(1); // "NAME: value", as Docker Compose reads it
@@ -68,15 +72,24 @@ std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
     if (m_use == Use::Decoding && readDotenvQuotedValue(setting)) {
         setting.isQuoted = true;
     } else if (!setting.isQuoted) {
-        static const QRegularExpression ofShell(QStringLiteral(R"(['";]|&&|\\ |\s[A-Za-z_]\w*=)"));
+        static const QRegularExpression ofShell(
+            QStringLiteral(R"(['";\\]|&&|\|\||\$[\w({]|\s[A-Za-z_]\w*=)"));
         readUnquotedValue(setting);
+        if (m_use == Use::Decoding && isExported && setting.value.endsWith(" \\")) {
+            setting.value = setting.value.chopped(1).trimmed(); // the next line has more settings
+            setting.valueEnd = setting.valueBegin + setting.value.size();
+        }
         if (exportAt >= 0 &&
             QString::fromLatin1(m_text.first(setting.valueEnd).sliced(afterSign)).contains(ofShell))
             return readExportLine(exportAt, setting.line);
     } else if (readQuotedValue(setting.value)) {
         setting.valueEnd = m_at;
         skipBlanks();
-        if (exportAt >= 0 && m_at < lineEnd() && (m_at == setting.valueEnd || !isAt("#")))
+        static const QRegularExpression expanded(QStringLiteral(R"(^"(?:[^\\$]++|\\.|\$(?![\w({]))*+\$)"),
+                                                 QRegularExpression::DotMatchesEverythingOption);
+        const QByteArrayView quoted = m_text.first(setting.valueEnd).sliced(setting.valueBegin);
+        if (exportAt >= 0 && ((m_at < lineEnd() && (m_at == setting.valueEnd || !isAt("#"))) ||
+                              (quoted.contains('$') && QString::fromLatin1(quoted).contains(expanded))))
             return readExportLine(exportAt, setting.line);
         // Fail if text follows the closing quote. In a later line, that means our quote was never closed.
         if (m_at < lineEnd() && !isAt("#"))
@@ -85,6 +98,10 @@ std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
     } else {
         return fail(OpenQuote, setting.line, setting.valueBegin);
     }
+    if (exportAt >= 0 && m_variables.values.size() < ExactShell::maxVariables)
+        m_variables.values.insert(setting.name, {{setting.value}});
+    else
+        m_variables.values.remove(setting.name);
     nextLine();
     return setting;
 }
@@ -93,8 +110,7 @@ std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
 std::optional<SettingsText::Setting> SettingsText::readExportLine(qsizetype begin, qint64 line)
 {
     const QByteArray text = QByteArray::fromRawData(m_text.data() + begin, m_text.size() - begin);
-    ExactShell::Variables variables;
-    ExactShell shell(text, variables);
+    ExactShell shell(text, m_variables);
     while (const std::optional<ExactShell::Command> command = shell.next()) {
         std::optional<ShellFault> fault = command->fault;
         for (const ExactShell::Word &word : command->words) {

@@ -77,6 +77,7 @@ private:
 
     const QByteArrayView m_text;
     const Use m_use;
+    ExactShell::Variables m_variables; // what the lines with `export` have set
     qsizetype m_at = 0;
     qint64 m_line = 1;
     QList<Setting> m_exported; // the further settings of a line of `export`

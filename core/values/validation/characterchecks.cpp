@@ -177,6 +177,20 @@ std::optional<Problem> characterBehindError(const Document &document)
     if (const int size = offset < text.size() ? utf8Length(text, offset, &character) : 0;
         size > 0 && isInvisible(character))
         return invisibleAt(document, offset, character, size);
+    // YAML takes a no-break space for a letter, so its parser only stumbles over a later line.
+    for (qsizetype at = 0; document.syntax == TextSyntax::Yaml && (at = text.indexOf("\u00a0", at)) >= 0;
+         at += 2) {
+        qsizetype before = at;
+        while (before > 0 && text[before - 1] == ' ')
+            --before;
+        if (before > 0 && !QByteArrayView("\n\r:-").contains(text[before - 1]))
+            continue;
+        QByteArray repaired = text;
+        const std::optional<DecodingError> next = document.parseErrorOf(repaired.replace("\u00a0", " "));
+        if (!next || next->line > document.error->line)
+            return invisibleAt(document, at, U'\u00a0', 2);
+        break;
+    }
     const qsizetype begin = offset == 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1;
     const qsizetype end = text.indexOf('\n', offset);
     const QByteArrayView line = QByteArrayView(text).sliced(begin, (end < 0 ? text.size() : end) - begin);

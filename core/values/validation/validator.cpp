@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/validation/validator.h"
 
+#include "core/values/content/errorcauses.h"
 #include "core/values/content/formats/configtext.h"
 #include "core/values/content/json/jsonscanner.h"
 #include "core/values/content/secrets/secret.h"
@@ -122,6 +123,7 @@ Problem problemOfError(const Document &document)
         return problem;
     }
     problem.fix = commaFix(document);
+    nameCauseOfError(problem.error, document.text);
     const std::optional<Problem> cause = characterBehindError(document);
     return cause && !document.encoding.ignoredChecks.contains(checkId(cause->kind)) ? *cause : problem;
 }

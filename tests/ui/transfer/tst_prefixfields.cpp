@@ -108,6 +108,18 @@ private slots:
         QCOMPARE(names.join(' '), exported);
     }
 
+    void anExportRecordsWhatLiesOutsideTheScope()
+    {
+        settings.prefixes = {"/star/y"};
+        openTransfer();
+        QVERIFY(w->trigger("view.transfer"));
+        QVERIFY(w->type("exportPrefix", "/star/"));
+        QVERIFY(exportAll("part"));
+        const QByteArray head = bytesOf("part").split('\n').first();
+        QVERIFY2(head.contains("\"unread\":[[\"/star/\",\"/star/y\"],[\"/star/z\",\"/star0\"]]"),
+                 head.constData());
+    }
+
     void copyKeys()
     {
         openTransfer();

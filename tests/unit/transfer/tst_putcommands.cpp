@@ -281,12 +281,96 @@ private slots:
 
     void aTranscriptIsRead()
     {
-        for (const QByteArray prompt : {"$ ", "ann@node:~/app$ ", "[root@node ~]# ", "PS C:\\app> "}) {
+        for (const QByteArray prompt : {"$ ", "ann@node:~/app$ ", "[root@node ~]# ", "/ # ", "# ", "node:~# ",
+                                        "I have no name!@etcd-0:/opt$ ", "PS C:\\app> "}) {
             const QByteArray text = prompt + "etcdctl put a '1 2'\nOK\n" + prompt + "etcdctl put b \"\"\nOK";
             QCOMPARE(TextImport(text, "a.txt").text(), "a=1 2|b=");
         }
         const TextImport leased("etcdctl put a 1 --lease 1f && etcdctl put b 2", "a");
         QVERIFY(leased.keys.size() == 2 && leased.keys[0].lease == 0x1f && leased.facts.unknownTtls == 1);
+    }
+
+    void seedScriptsWriteTheSameKeysAsInBash()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        m_random.seed(testSeed(132));
+        QByteArray script = "set -euo pipefail\nexport ETCDCTL_ENDPOINTS=" + server.url().toEncoded() + '\n';
+        constexpr size_t count = 25;
+        for (size_t number = 0; number < count; ++number) {
+            script += pick({"", "sleep 0\n", "echo \"Key $PWD\" >&2\n", "etcdctl get / --prefix | wc -l\n",
+                            "until etcdctl endpoint health &>/dev/null; do sleep 1; done\n",
+                            "if etcdctl get a >/dev/null 2>&1; then\n  echo Done\nfi\n", "true && "});
+            script +=
+                "etcdctl put /" + QByteArray::number(qint64(number)) + ' ' + pick({"1", "2", "'a b'", "x"});
+            script += pick({"", " >/dev/null", " > /dev/null 2>&1", " 1>/dev/null", " &>/dev/null", " 2>&1"});
+            script += pick({"\n", " || true\n", " || exit 1\n", " || echo failed\n", " && echo done\n"});
+        }
+        compareWithBash(server, script + "exit 0\n", count);
+    }
+
+    void skippedAndRefusedLinesAreNamed()
+    {
+        const TextImport skipping("echo a\netcdctl put a 1 || true\nsleep 1\netcdctl get a\n", "a.sh");
+        QCOMPARE(skipping.text(), "a=1");
+        QCOMPARE(skipping.facts.skippedLines.first, QList<qint64>({1, 3, 4}));
+        const TextImport refused(
+            "etcdctl put a 1\nrender\netcdctl put b 2\netcdctl del a\netcdctl put c $C\n", "a.sh");
+        QCOMPARE(refused.text(), TextImport::refusal(ImportFault::Cause::OtherCommand, 2));
+        QCOMPARE(refused.fault->laterLines.first, QList<qint64>({4, 5}));
+    }
+
+    void aHashIsAPromptIfAReplyFollows()
+    {
+        QCOMPARE(TextImport("$ etcdctl put a 1\nOK\n# etcdctl put b 2\nOK\n", "a").text(), "a=1|b=2");
+        const TextImport unclear("$ etcdctl put a 1\nOK\n# etcdctl put b 2\n", "a");
+        QVERIFY(unclear.text() == "a=1" && unclear.facts.doubtfulLine == 3);
+        const TextImport script("etcdctl put a 1\n# etcdctl put b 2\n", "a");
+        QVERIFY(script.text() == "a=1" && script.facts.doubtfulLine == 0);
+        QCOMPARE(TextImport("$ etcdctl get a\na\nit's\n$ etcdctl put b 2\nOK\n", "a").text(), "b=2");
+    }
+
+    void exportLinesGiveTheSameValuesAsInBash()
+    {
+        m_random.seed(testSeed(133));
+        QByteArray text = "export V0=first\n";
+        constexpr int count = 60;
+        for (int number = 1; number < count; ++number) {
+            text += text.endsWith("\\\n") ? "  "_ba : pick({"export ", "export \\\n  "});
+            text += 'V' + QByteArray::number(number) + '=' +
+                    pick({"12", "'a b'", "\"a b\"", "a\\ b", "a\\\nb", "$V0/x", "\"${V0}x\"", "\\$a", "'$a'",
+                          ""});
+            text += number + 1 < count ? pick({"\n", " \\\n"}) : "\n"_ba;
+        }
+        QProcess bash;
+        bash.start(u"bash"_s, {u"-c"_s, QString::fromLatin1(
+                                            text + "for n in {0..59}; do v=V$n; echo \"$v=${!v}\"; done")});
+        QVERIFY(bash.waitForFinished());
+        QCOMPARE(TextImport(text, "a.env").text(),
+                 bash.readAllStandardOutput().chopped(1).replace('\n', '|'));
+    }
+
+    void whatWouldGrowQuadraticallyIsRefused()
+    {
+        using enum ImportFault::Cause;
+        QCOMPARE(TextImport("etcdctl put a 1\nA=()\n" + "A+=(y)\n"_ba.repeated(100'000), "a.sh").text(),
+                 TextImport::refusal(LongArray, 1'003));
+        const QByteArray name(1'000, 'n');
+        QByteArray json = '{' + ('"' + name + "\":{");
+        QByteArray yaml = name + ":\n";
+        QByteArray ini = '[' + name + "]\n";
+        for (int leaf = 0; leaf < 20'000; ++leaf) {
+            json += "\"k" + QByteArray::number(leaf) + "\":1,";
+            yaml += " k" + QByteArray::number(leaf) + ": 1\n";
+            ini += 'k' + QByteArray::number(leaf) + "=1\n";
+        }
+        for (const auto &[text, file] : {std::pair<QByteArray, const char *>(json + "\"z\":1}}", "a.json"),
+                                         {yaml, "a.yaml"},
+                                         {ini, "a.ini"},
+                                         {ini, "a.toml"}}) {
+            const TextImport read(text, file);
+            QVERIFY2(read.fault && read.fault->cause == RepeatedNames, file);
+        }
     }
 
     void pastedTextIsReadAsItsShellReadsIt_data()
@@ -351,7 +435,7 @@ private slots:
             {"IFS=/", ShellSpecial},
             {"echo $A $(etcdctl del a)", ShellSubstitution},
             {"echo a > b", ShellRedirection},
-            {"etcdctl put a <<E\nb", ShellRedirection},
+            {"etcdctl put a <<E\nb", OpenDocument},
             {"cat a.json | etcdctl put a", ShellPipe},
             {"echo 'a\\nb' | etcdctl put a", ShellPipe},
             {"echo * | etcdctl put a", ShellPipe},
@@ -359,7 +443,18 @@ private slots:
             {"printf %d 1 | etcdctl put a", ShellPipe},
             {"printf '\\u20ac' | etcdctl put a", ShellPipe},
             {"echo YQ | base64 -d | etcdctl put a", ShellPipe},
-            {"echo a || etcdctl put a", ShellPipe},
+            {"echo a || etcdctl put a b", ShellCondition},
+            {"echo a || echo b | etcdctl put a", ShellCondition},
+            {"etcdctl get a | grep -q b && etcdctl put a b", ShellCondition},
+            {"if etcdctl get a; then etcdctl put a b; fi", ShellCondition},
+            {"exit 0; etcdctl put a b", ShellCondition},
+            {"true || A=1", ShellCondition},
+            {"etcdctl del a | cat", ShellPipe},
+            {"etcdctl get a | xargs etcdctl del", ShellPipe},
+            {"etcdctl get a | grep \"$(etcdctl del a)\"", ShellPipe},
+            {"echo b >/dev/null | etcdctl put a", ShellPipe},
+            {"etcdctl put a b || etcdctl del a", ShellCondition},
+            {"etcdctl watch a -- reload", OtherCommand},
             {"echo a |", ShellPipe},
             {"{ echo a; id; } | etcdctl put a", ShellPipe},
             {"etcdctl put a b | cat", ShellPipe},
@@ -373,7 +468,7 @@ private slots:
             {"echo -n | etcdctl put a", PutArguments},
             {"echo b | etcdctl put a c", PutArguments},
             {"etcdctl put a < a.json", ShellRedirection},
-            {"etcdctl put a b >/dev/null", ShellRedirection},
+            {"etcdctl put a b >log", ShellRedirection},
             {"etcdctl put a {\"b\":1}", ShellSpecial},
             {"etcdctl put a ~/b", ShellSpecial},
             {"etcdctl put a C:\\app", ShellSpecial},
@@ -381,7 +476,7 @@ private slots:
             {"etcdctl put a b &", ShellSpecial},
             {"etcdctl put a 'b", OpenQuote},
             {"etcdctl del a", OtherCommand},
-            {"cd app", OtherCommand},
+            {"render app", OtherCommand},
             {"etcdctl put a", PutArguments},
             {"etcdctl put a b c", PutArguments},
             {"etcdctl put '' b", PutArguments},

@@ -304,8 +304,10 @@ private slots:
 
     void env()
     {
-        const Keys keys = randomKeys(
+        Keys keys = randomKeys(
             3, [](QRandomGenerator &) { return QByteArray("A"); }, randomText);
+        keys.front().value =
+            "a"; // a first value of many lines would hide the format of a file without an extension
         compareWritten(keys, "e", {}, [](ImportedKey key) {
             return key.key + "=\"" +
                    key.value.replace('\\', "\\\\").replace('"', "\\\"").replace('\r', "\\r") + "\"\n";
