@@ -351,10 +351,6 @@
         <translation>Eine Adresse hat die Form host:port.</translation>
     </message>
     <message>
-        <source>An upstream needs nodes, or service_name with discovery_type.</source>
-        <translation>Ein Upstream braucht nodes oder service_name mit discovery_type.</translation>
-    </message>
-    <message>
         <source>Before Patroni 3.2, the primary can keep losing its leadership. Later versions use other values.</source>
         <translation>Vor Patroni 3.2 kann der Primary immer wieder die Leader-Rolle verlieren. Spätere Versionen verwenden andere Werte.</translation>
     </message>
@@ -657,6 +653,106 @@
     <message>
         <source>The protocol acme-tls/1 is reserved for Traefik itself.</source>
         <translation>Das Protokoll acme-tls/1 ist Traefik selbst vorbehalten.</translation>
+    </message>
+    <message>
+        <source>A description has at most 256 characters.</source>
+        <translation>Eine Beschreibung hat höchstens 256 Zeichen.</translation>
+    </message>
+    <message>
+        <source>A host is a name or an address, without a scheme, a path or whitespace.</source>
+        <translation>Ein Host ist ein Name oder eine Adresse, ohne Schema, Pfad oder Leerraum.</translation>
+    </message>
+    <message>
+        <source>A label has 1 to 256 characters and no whitespace.</source>
+        <translation>Ein Label hat 1 bis 256 Zeichen und keinen Leerraum.</translation>
+    </message>
+    <message>
+        <source>A name has 1 to 256 characters.</source>
+        <translation>Ein Name hat 1 bis 256 Zeichen.</translation>
+    </message>
+    <message>
+        <source>A route takes either host or hosts.</source>
+        <translation>Eine Route hat entweder host oder hosts.</translation>
+    </message>
+    <message>
+        <source>A route takes either remote_addr or remote_addrs.</source>
+        <translation>Eine Route hat entweder remote_addr oder remote_addrs.</translation>
+    </message>
+    <message>
+        <source>A route with a script takes neither plugins nor plugin_config_id.</source>
+        <translation>Eine Route mit script hat weder plugins noch plugin_config_id.</translation>
+    </message>
+    <message>
+        <source>A timeout must be above 0.</source>
+        <translation>Ein Zeitlimit muss größer als 0 sein.</translation>
+    </message>
+    <message>
+        <source>An ID has up to 64 letters, digits, dots, hyphens and underscores.</source>
+        <translation>Eine ID hat bis zu 64 Buchstaben, Ziffern, Punkte, Bindestriche und Unterstriche.</translation>
+    </message>
+    <message>
+        <source>An upstream needs either nodes, or service_name with discovery_type.</source>
+        <translation>Ein Upstream braucht entweder nodes oder service_name mit discovery_type.</translation>
+    </message>
+    <message>
+        <source>If it stays there, it needs pg_rewind or patronictl reinit.</source>
+        <translation>Bleibt es dort, braucht es pg_rewind oder patronictl reinit.</translation>
+    </message>
+    <message>
+        <source>It cannot take over.</source>
+        <translation>Es kann nicht übernehmen.</translation>
+    </message>
+    <message>
+        <source>No member may be the primary until one is elected.</source>
+        <translation>Bis zu einer Wahl darf kein Mitglied der Primärserver sein.</translation>
+    </message>
+    <message>
+        <source>No replica could take over.</source>
+        <translation>Kein Replikat könnte übernehmen.</translation>
+    </message>
+    <message>
+        <source>Patroni is stopped on every node, or cannot reach etcd.</source>
+        <translation>Patroni ist auf allen Knoten gestoppt oder erreicht etcd nicht.</translation>
+    </message>
+    <message>
+        <source>The cluster has no leader.</source>
+        <translation>Der Cluster hat keinen Leader.</translation>
+    </message>
+    <message>
+        <source>The cluster has no members.</source>
+        <translation>Der Cluster hat keine Mitglieder.</translation>
+    </message>
+    <message>
+        <source>The cluster is paused.</source>
+        <translation>Der Cluster ist pausiert.</translation>
+    </message>
+    <message>
+        <source>The replica is on an older timeline than the leader.</source>
+        <translation>Das Replikat ist auf einer älteren Timeline als der Leader.</translation>
+    </message>
+    <message>
+        <source>The replica lags by more than maximum_lag_on_failover.</source>
+        <translation>Das Replikat liegt um mehr als maximum_lag_on_failover zurück.</translation>
+    </message>
+    <message>
+        <source>The value must be an IP address or a CIDR range.</source>
+        <translation>Der Wert muss eine IP-Adresse oder ein CIDR-Bereich sein.</translation>
+    </message>
+    <message>
+        <source>There is no automatic failover if the primary fails.</source>
+        <translation>Fällt der Primärserver aus, gibt es kein automatisches Failover.</translation>
+    </message>
+    <message>
+        <source>There is no automatic failover until patronictl resume.</source>
+        <translation>Bis zu patronictl resume gibt es kein automatisches Failover.</translation>
+    </message>
+    <message>
+        <source>filter_func must begin with the word function.</source>
+        <translation>filter_func muss mit dem Wort function beginnen.</translation>
+    </message>
+    <message>
+        <source>tls takes either client_cert with client_key, or client_cert_id.</source>
+        <translation>tls hat entweder client_cert mit client_key oder client_cert_id.</translation>
     </message>
 </context>
 <context>
@@ -2783,6 +2879,18 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>the line is indented with a tab, but YAML needs spaces</source>
         <translation>die Zeile ist mit einem Tabulator eingerückt, aber YAML verlangt Leerzeichen</translation>
+    </message>
+    <message>
+        <source>JSON has no NaN or Infinity</source>
+        <translation>JSON kennt weder NaN noch Infinity</translation>
+    </message>
+    <message>
+        <source>a no-break space stands in place of a space</source>
+        <translation>ein geschütztes Leerzeichen steht statt eines Leerzeichens</translation>
+    </message>
+    <message>
+        <source>a line ends with CR alone, not with LF or CRLF</source>
+        <translation>eine Zeile endet nur mit CR, nicht mit LF oder CRLF</translation>
     </message>
 </context>
 <context>
@@ -7079,6 +7187,52 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, 1, wenn nicht, 2 nach einem 
         <source>The file is incomplete: etcd reported more keys, probably because of --limit.</source>
         <translation>Die Datei ist unvollständig: etcd hat weitere Schlüssel gemeldet, vermutlich wegen --limit.</translation>
     </message>
+    <message numerus="yes">
+        <source>%n more line(s) cannot be read either: %1.</source>
+        <translation>
+            <numerusform>%n weitere Zeile ist ebenfalls nicht lesbar: %1.</numerusform>
+            <numerusform>%n weitere Zeilen sind ebenfalls nicht lesbar: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Line %1 has NaN or Infinity, which JSON does not have. Write null, or put it in quotes.</source>
+        <translation>Zeile %1 enthält NaN oder Infinity, was JSON nicht kennt. Schreiben Sie null, oder setzen Sie es in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a number whose exponent is too large to be read. Put it in quotes.</source>
+        <translation>Zeile %1 enthält eine Zahl, deren Exponent zu groß zum Lesen ist. Setzen Sie sie in Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>At line %1, the names of the parents would make the keys over %2 times as large as the file. Shorten them, or import the nested parts as values.</source>
+        <translation>Bei Zeile %1 würden die übergeordneten Namen die Schlüssel über %2-mal so groß machen wie die Datei. Kürzen Sie sie, oder importieren Sie die verschachtelten Teile als Werte.</translation>
+    </message>
+    <message>
+        <source>The here document of line %1 does not end. Add a line with only %2 after its text.</source>
+        <translation>Das Here-Dokument aus Zeile %1 endet nicht. Fügen Sie nach seinem Text eine Zeile nur mit %2 ein.</translation>
+    </message>
+    <message>
+        <source>Whether line %1 runs depends on another command, but an import runs no commands. Take it out of its condition or loop.</source>
+        <translation>Ob Zeile %1 ausgeführt wird, hängt von einem anderen Befehl ab, doch ein Import führt keine Befehle aus. Nehmen Sie sie aus ihrer Bedingung oder Schleife heraus.</translation>
+    </message>
+    <message>
+        <source>The array in line %1 has more than %2 words. Write out the commands instead.</source>
+        <translation>Das Array in Zeile %1 hat mehr als %2 Wörter. Schreiben Sie stattdessen die Befehle aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Commands that change no key were skipped in %n line(s): %1.</source>
+        <translation>
+            <numerusform>Befehle, die keinen Schlüssel ändern, wurden in %n Zeile übersprungen: %1.</numerusform>
+            <numerusform>Befehle, die keinen Schlüssel ändern, wurden in %n Zeilen übersprungen: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Line %1 was taken for a comment. If its # is a prompt, remove the #.</source>
+        <translation>Zeile %1 wurde als Kommentar gelesen. Ist ihr # ein Prompt, entfernen Sie das #.</translation>
+    </message>
+    <message>
+        <source>Whoever exported the file could not read all keys of its folder, so keys that it lacks may have existed.</source>
+        <translation>Beim Export der Datei waren nicht alle Schlüssel ihres Ordners lesbar. Fehlende Schlüssel können also existiert haben.</translation>
+    </message>
 </context>
 <context>
     <name>ImportText</name>
@@ -7287,6 +7441,10 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, 1, wenn nicht, 2 nach einem 
     <message>
         <source>it is a terminal, not a pipe</source>
         <translation>ein Terminal, keine Pipe</translation>
+    </message>
+    <message>
+        <source>Not checked: its format is unknown. Pass it as - with --stdin-name, such as --stdin-name app.yaml.</source>
+        <translation>Nicht geprüft: Das Format ist unbekannt. Übergeben Sie die Eingabe als - mit --stdin-name, etwa --stdin-name app.yaml.</translation>
     </message>
 </context>
 <context>
@@ -10334,6 +10492,18 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Remove Backslashes</source>
         <translation>Backslashes entfernen</translation>
+    </message>
+    <message>
+        <source>Not checked: %1 %2 has no field “%3”, but a later version may.</source>
+        <translation>Nicht geprüft: %1 %2 hat kein Feld „%3“, eine spätere Version vielleicht schon.</translation>
+    </message>
+    <message>
+        <source>%1 %2 has no field “%3”.</source>
+        <translation>%1 %2 hat kein Feld „%3“.</translation>
+    </message>
+    <message>
+        <source>A no-break space (U+00A0), which looks like a space.</source>
+        <translation>Ein geschütztes Leerzeichen (U+00A0), das wie ein Leerzeichen aussieht.</translation>
     </message>
 </context>
 <context>
@@ -17545,6 +17715,52 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::AppInstances</name>
+    <message>
+        <source>Apps in this folder</source>
+        <translation>Apps in diesem Ordner</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>App</source>
+        <translation>App</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Not checked. Open it to check it.</source>
+        <translation>Nicht geprüft. Öffnen Sie den Ordner, um ihn zu prüfen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Its keys have %Ln problem(s).</source>
+        <translation>
+            <numerusform>Die Schlüssel haben %Ln Problem.</numerusform>
+            <numerusform>Die Schlüssel haben %Ln Probleme.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Lädt…</translation>
+    </message>
+    <message>
+        <source>Some keys were not read.</source>
+        <translation>Einige Schlüssel wurden nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>No problems</source>
+        <translation>Keine Probleme</translation>
+    </message>
+    <message>
+        <source>Nothing checked</source>
+        <translation>Nichts geprüft</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::AppLinks</name>
     <message>
         <source>not checked</source>
@@ -17671,6 +17887,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Nothing was staged. This cell cannot be edited in all selected rows.</source>
         <translation>Nichts wurde vorgemerkt. Diese Zelle lässt sich nicht in allen ausgewählten Zeilen bearbeiten.</translation>
+    </message>
+    <message>
+        <source>nothing checked</source>
+        <translation>nichts geprüft</translation>
     </message>
 </context>
 <context>
@@ -22313,6 +22533,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Lines of %1 that are cut off, so that events may be missing: %2. Save the log to a file instead of copying it from a terminal.</source>
         <translation>Abgeschnittene Zeilen in %1, durch die Ereignisse fehlen können: %2. Speichern Sie das Log in einer Datei, statt es aus einem Terminal zu kopieren.</translation>
+    </message>
+    <message>
+        <source>%1 has only lines of the image&apos;s start script, which stopped before etcd started. Its last lines say why.</source>
+        <translation>%1 enthält nur Zeilen des Startskripts im Image, das vor dem Start von etcd abbrach. Die letzten Zeilen nennen den Grund.</translation>
     </message>
 </context>
 <context>

@@ -269,6 +269,23 @@
     </message>
 </context>
 <context>
+    <name>ImportFaultText</name>
+    <message numerus="yes">
+        <source>%n more line(s) cannot be read either: %1.</source>
+        <translation>
+            <numerusform>%n more line cannot be read either: %1.</numerusform>
+            <numerusform>%n more lines cannot be read either: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Commands that change no key were skipped in %n line(s): %1.</source>
+        <translation>
+            <numerusform>Commands that change no key were skipped in %n line: %1.</numerusform>
+            <numerusform>Commands that change no key were skipped in %n lines: %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ImportText</name>
     <message numerus="yes">
         <source>%Ln cell(s) will keep an apostrophe that guards against formulas.</source>
@@ -1217,6 +1234,16 @@
         <translation>
             <numerusform>%n alarm</numerusform>
             <numerusform>%n alarms</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AppInstances</name>
+    <message numerus="yes">
+        <source>Its keys have %Ln problem(s).</source>
+        <translation>
+            <numerusform>Its keys have %Ln problem.</numerusform>
+            <numerusform>Its keys have %Ln problems.</numerusform>
         </translation>
     </message>
 </context>

@@ -351,10 +351,6 @@
         <translation>地址的形式为 host:port。</translation>
     </message>
     <message>
-        <source>An upstream needs nodes, or service_name with discovery_type.</source>
-        <translation>上游需要 nodes，或者 service_name 加 discovery_type。</translation>
-    </message>
-    <message>
         <source>Before Patroni 3.2, the primary can keep losing its leadership. Later versions use other values.</source>
         <translation>在 Patroni 3.2 之前，主库可能反复失去 Leader 身份。之后的版本会改用其他值。</translation>
     </message>
@@ -657,6 +653,106 @@
     <message>
         <source>The protocol acme-tls/1 is reserved for Traefik itself.</source>
         <translation>协议 acme-tls/1 保留给 Traefik 自身使用。</translation>
+    </message>
+    <message>
+        <source>A description has at most 256 characters.</source>
+        <translation>描述最多 256 个字符。</translation>
+    </message>
+    <message>
+        <source>A host is a name or an address, without a scheme, a path or whitespace.</source>
+        <translation>主机应为名称或地址，不含协议、路径或空白。</translation>
+    </message>
+    <message>
+        <source>A label has 1 to 256 characters and no whitespace.</source>
+        <translation>标签应为 1 到 256 个字符，且不含空白。</translation>
+    </message>
+    <message>
+        <source>A name has 1 to 256 characters.</source>
+        <translation>名称应为 1 到 256 个字符。</translation>
+    </message>
+    <message>
+        <source>A route takes either host or hosts.</source>
+        <translation>路由只能使用 host 或 hosts 之一。</translation>
+    </message>
+    <message>
+        <source>A route takes either remote_addr or remote_addrs.</source>
+        <translation>路由只能使用 remote_addr 或 remote_addrs 之一。</translation>
+    </message>
+    <message>
+        <source>A route with a script takes neither plugins nor plugin_config_id.</source>
+        <translation>带有 script 的路由不能使用 plugins 或 plugin_config_id。</translation>
+    </message>
+    <message>
+        <source>A timeout must be above 0.</source>
+        <translation>超时必须大于 0。</translation>
+    </message>
+    <message>
+        <source>An ID has up to 64 letters, digits, dots, hyphens and underscores.</source>
+        <translation>ID 最多包含 64 个字母、数字、点、连字符和下划线。</translation>
+    </message>
+    <message>
+        <source>An upstream needs either nodes, or service_name with discovery_type.</source>
+        <translation>上游需要 nodes，或者 service_name 加 discovery_type，二者只能选一。</translation>
+    </message>
+    <message>
+        <source>If it stays there, it needs pg_rewind or patronictl reinit.</source>
+        <translation>如果一直如此，则需要 pg_rewind 或 patronictl reinit。</translation>
+    </message>
+    <message>
+        <source>It cannot take over.</source>
+        <translation>它无法接管。</translation>
+    </message>
+    <message>
+        <source>No member may be the primary until one is elected.</source>
+        <translation>在选举完成之前，任何成员都不能担任主库。</translation>
+    </message>
+    <message>
+        <source>No replica could take over.</source>
+        <translation>没有可以接管的副本。</translation>
+    </message>
+    <message>
+        <source>Patroni is stopped on every node, or cannot reach etcd.</source>
+        <translation>所有节点上的 Patroni 都已停止，或无法连接 etcd。</translation>
+    </message>
+    <message>
+        <source>The cluster has no leader.</source>
+        <translation>集群没有 Leader。</translation>
+    </message>
+    <message>
+        <source>The cluster has no members.</source>
+        <translation>集群没有成员。</translation>
+    </message>
+    <message>
+        <source>The cluster is paused.</source>
+        <translation>集群已暂停。</translation>
+    </message>
+    <message>
+        <source>The replica is on an older timeline than the leader.</source>
+        <translation>副本所在的时间线比 Leader 的旧。</translation>
+    </message>
+    <message>
+        <source>The replica lags by more than maximum_lag_on_failover.</source>
+        <translation>副本的延迟超过了 maximum_lag_on_failover。</translation>
+    </message>
+    <message>
+        <source>The value must be an IP address or a CIDR range.</source>
+        <translation>值必须是 IP 地址或 CIDR 范围。</translation>
+    </message>
+    <message>
+        <source>There is no automatic failover if the primary fails.</source>
+        <translation>主库故障时不会自动故障转移。</translation>
+    </message>
+    <message>
+        <source>There is no automatic failover until patronictl resume.</source>
+        <translation>在执行 patronictl resume 之前不会自动故障转移。</translation>
+    </message>
+    <message>
+        <source>filter_func must begin with the word function.</source>
+        <translation>filter_func 必须以 function 开头。</translation>
+    </message>
+    <message>
+        <source>tls takes either client_cert with client_key, or client_cert_id.</source>
+        <translation>tls 只能使用 client_cert 加 client_key，或者 client_cert_id。</translation>
     </message>
 </context>
 <context>
@@ -2765,6 +2861,18 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>the line is indented with a tab, but YAML needs spaces</source>
         <translation>该行使用制表符缩进，但 YAML 需要空格</translation>
+    </message>
+    <message>
+        <source>JSON has no NaN or Infinity</source>
+        <translation>JSON 没有 NaN 或 Infinity</translation>
+    </message>
+    <message>
+        <source>a no-break space stands in place of a space</source>
+        <translation>用不换行空格代替了空格</translation>
+    </message>
+    <message>
+        <source>a line ends with CR alone, not with LF or CRLF</source>
+        <translation>有一行仅以 CR 结尾，而不是 LF 或 CRLF</translation>
     </message>
 </context>
 <context>
@@ -7047,6 +7155,50 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error or if the
         <source>The file is incomplete: etcd reported more keys, probably because of --limit.</source>
         <translation>文件不完整：etcd 报告还有更多的键，可能是因为使用了 --limit。</translation>
     </message>
+    <message numerus="yes">
+        <source>%n more line(s) cannot be read either: %1.</source>
+        <translation>
+            <numerusform>另有 %n 行也无法读取：%1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Line %1 has NaN or Infinity, which JSON does not have. Write null, or put it in quotes.</source>
+        <translation>第 %1 行包含 JSON 所没有的 NaN 或 Infinity。请写 null，或加上引号。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a number whose exponent is too large to be read. Put it in quotes.</source>
+        <translation>第 %1 行的数字指数过大，无法读取。请加上引号。</translation>
+    </message>
+    <message>
+        <source>At line %1, the names of the parents would make the keys over %2 times as large as the file. Shorten them, or import the nested parts as values.</source>
+        <translation>到第 %1 行时，上级名称会使键的大小超过文件的 %2 倍。请缩短这些名称，或将嵌套部分作为值导入。</translation>
+    </message>
+    <message>
+        <source>The here document of line %1 does not end. Add a line with only %2 after its text.</source>
+        <translation>第 %1 行的 here 文档没有结束。请在其文本之后添加只含 %2 的一行。</translation>
+    </message>
+    <message>
+        <source>Whether line %1 runs depends on another command, but an import runs no commands. Take it out of its condition or loop.</source>
+        <translation>第 %1 行是否执行取决于另一条命令，但导入不会执行命令。请将它移出条件或循环。</translation>
+    </message>
+    <message>
+        <source>The array in line %1 has more than %2 words. Write out the commands instead.</source>
+        <translation>第 %1 行的数组超过 %2 个词。请改为逐条写出命令。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Commands that change no key were skipped in %n line(s): %1.</source>
+        <translation>
+            <numerusform>已跳过 %n 行中不更改键的命令：%1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Line %1 was taken for a comment. If its # is a prompt, remove the #.</source>
+        <translation>第 %1 行被视为注释。如果其中的 # 是提示符，请删除 #。</translation>
+    </message>
+    <message>
+        <source>Whoever exported the file could not read all keys of its folder, so keys that it lacks may have existed.</source>
+        <translation>导出此文件时无法读取其文件夹中的所有键，因此文件中缺少的键可能曾经存在。</translation>
+    </message>
 </context>
 <context>
     <name>ImportText</name>
@@ -7250,6 +7402,10 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error or if the
     <message>
         <source>it is a terminal, not a pipe</source>
         <translation>这是终端，不是管道</translation>
+    </message>
+    <message>
+        <source>Not checked: its format is unknown. Pass it as - with --stdin-name, such as --stdin-name app.yaml.</source>
+        <translation>未检查：格式未知。请以 - 传入并加上 --stdin-name，例如 --stdin-name app.yaml。</translation>
     </message>
 </context>
 <context>
@@ -10262,6 +10418,18 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Remove Backslashes</source>
         <translation>移除反斜杠</translation>
+    </message>
+    <message>
+        <source>Not checked: %1 %2 has no field “%3”, but a later version may.</source>
+        <translation>未检查：%1 %2 没有字段“%3”，但更高版本可能有。</translation>
+    </message>
+    <message>
+        <source>%1 %2 has no field “%3”.</source>
+        <translation>%1 %2 没有字段“%3”。</translation>
+    </message>
+    <message>
+        <source>A no-break space (U+00A0), which looks like a space.</source>
+        <translation>不换行空格 (U+00A0)，看起来像普通空格。</translation>
     </message>
 </context>
 <context>
@@ -17391,6 +17559,51 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::AppInstances</name>
+    <message>
+        <source>Apps in this folder</source>
+        <translation>此文件夹中的应用</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>App</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Not checked. Open it to check it.</source>
+        <translation>未检查。打开即可检查。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Its keys have %Ln problem(s).</source>
+        <translation>
+            <numerusform>其键有 %Ln 个问题。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>Some keys were not read.</source>
+        <translation>部分键未读取。</translation>
+    </message>
+    <message>
+        <source>No problems</source>
+        <translation>没有问题</translation>
+    </message>
+    <message>
+        <source>Nothing checked</source>
+        <translation>未检查任何内容</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::AppLinks</name>
     <message>
         <source>not checked</source>
@@ -17514,6 +17727,10 @@ Not available: %2</source>
     <message>
         <source>Nothing was staged. This cell cannot be edited in all selected rows.</source>
         <translation>未暂存任何内容。此单元格无法在所有选中的行中编辑。</translation>
+    </message>
+    <message>
+        <source>nothing checked</source>
+        <translation>未检查任何内容</translation>
     </message>
 </context>
 <context>
@@ -22107,6 +22324,10 @@ Not available: %2</source>
     <message>
         <source>Lines of %1 that are cut off, so that events may be missing: %2. Save the log to a file instead of copying it from a terminal.</source>
         <translation>%1 中被截断的行（可能因此缺少事件）：%2。请将日志保存为文件，而不要从终端复制。</translation>
+    </message>
+    <message>
+        <source>%1 has only lines of the image&apos;s start script, which stopped before etcd started. Its last lines say why.</source>
+        <translation>%1 只包含镜像启动脚本的日志行，该脚本在 etcd 启动前已停止。最后几行说明了原因。</translation>
     </message>
 </context>
 <context>
