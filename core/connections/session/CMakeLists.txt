@@ -26,7 +26,6 @@ etcdscope_module(
   session.h
   sessionnetwork.cpp
   sessionnetwork.h
-  sessionopening.cpp
   sessionpolicy.cpp
   sessionpolicy.h
   sessionrights.cpp
