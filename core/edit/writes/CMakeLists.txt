@@ -84,6 +84,8 @@ etcdscope_module(
   storage/templatestore.h
   storage/workconflicts.cpp
   storage/workconflicts.h
+  storage/workfile.cpp
+  storage/workfile.h
   storage/workfiles.cpp
   storage/workfiles.h
   storage/workkeeper.cpp
@@ -91,6 +93,8 @@ etcdscope_module(
   storage/workkey.cpp
   storage/workkey.h
   storage/workkeysource.h
+  storage/workkeywait.cpp
+  storage/workkeywait.h
   storage/workorigin.h
   storage/writeaheadfile.cpp
   storage/writeaheadfile.h

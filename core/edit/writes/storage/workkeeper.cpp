@@ -7,13 +7,12 @@
 #include "core/base/diagnosticlog.h"
 #include "core/base/files/fileaccess.h"
 #include "core/base/files/fileclaim.h"
-#include "core/base/files/storedfile.h"
-#include "core/base/files/wholefile.h"
 #include "core/edit/writes/pendingchanges.h"
 #include "core/edit/writes/storage/savedwork.h"
 #include "core/edit/writes/storage/workconflicts.h"
+#include "core/edit/writes/storage/workfile.h"
 #include "core/edit/writes/storage/workfiles.h"
-#include "core/edit/writes/storage/workkeysource.h"
+#include "core/edit/writes/storage/workkeywait.h"
 #include "core/edit/writes/storage/writeaheadlog.h"
 #include "core/values/content/secrets/keptmasks.h"
 #include "core/values/content/secrets/secretrules.h"
@@ -22,7 +21,6 @@
 #include <QFile>
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 namespace etcdscope {
@@ -34,13 +32,6 @@ constexpr int usualPause = 2'000; // milliseconds
 constexpr int firstWait = 100;
 constexpr int waitsUntilSaid = 3;
 constexpr int mostDoublings = 5;
-constexpr int usualKeyWait = 2'000; // milliseconds
-
-bool needsFile(const SavedWork &work)
-{
-    return !work.isEmpty() || !work.withheld.isEmpty() || !work.openIntents.isEmpty() ||
-           !work.origin.otherClusters.isEmpty();
-}
 
 void removeWorkAndLog(const QString &path)
 {
@@ -57,109 +48,6 @@ SecretPatterns secretPatternsOf(const std::shared_ptr<const SecretRules> &rules)
 
 } // namespace
 
-/// Lives until the last worker is done with it, so that nobody reads what is still being written.
-struct WorkKeeper::File
-{
-    explicit File(const QString &path)
-        : stored(path)
-        , log(std::make_shared<WriteAheadFile>(path))
-    {
-    }
-
-    [[nodiscard]] Result<void> replace(const QString &path, const SavedWork &work,
-                                       const std::optional<WorkKey> &key, bool isNeeded)
-    {
-        if (!isNeeded) {
-            if (QFile::exists(path) && !removeFile(path))
-                return Error::local(QStringLiteral("the file cannot be removed"));
-            return {};
-        }
-        const QByteArray plain = work.toBytes();
-        const auto written = key && !readBack.contains(path)
-                                 ? work.migrate(path, plain, *key)
-                                 : WholeFile(path, WholeFile::Rights::Owner)
-                                       .writeDurably(key ? work.encrypted(plain, *key) : plain);
-        if (!written)
-            return written.error();
-        if (key)
-            readBack += path;
-        synchronizeFolderOf(path);
-        return {};
-    }
-
-    [[nodiscard]] Result<void> writeHistory(SavedWork history, const SecretFilter &secrets,
-                                            const HistoryState &state)
-    {
-        if (savedState == state && !hasRunsInWorkFile)
-            return {};
-        if (state.dropsValues) { // the log has the values of writes that are still under way
-            const auto records = log->read();
-            if (!records)
-                return records.error();
-            history.recover(*records);
-        }
-        auto former = std::exchange(filtered, {});
-        if (std::exchange(filterChanges, state.filterChanges) != state.filterChanges)
-            former.clear();
-        for (JournalRun &run : history.runs) {
-            const quint64 id = run.tag.id;
-            const bool isPassing = state.dropsValues && !history.lastingRuns.contains(id);
-            filtered[id] = {run, isPassing ? withoutValues(run) : secrets.withoutSecrets(run, former[id])};
-            run = filtered[id].storable;
-        }
-        Result<void> written =
-            replace(historyPathOf(stored.path()), history, secrets.key, needsFile(history));
-        if (!written)
-            return written;
-        savedState = state;
-        hasRunsInWorkFile = false;
-        if (state.dropsValues)
-            log->discard();
-        return {};
-    }
-
-    /// The history comes last: if a crash prevents it, the log still has its writes. Only runs that leave a
-    /// work file of an older format have to be safe first.
-    [[nodiscard]] Result<void> write(const SavedWork &work, const SavedWork &history,
-                                     const SecretFilter &secrets, const HistoryState &state)
-    {
-        Result<void> written = hasRunsInWorkFile ? writeHistory(history, secrets, state) : Result<void>();
-        if (written)
-            written = replace(stored.path(), work, secrets.key, needsFile(work) || needsFile(history));
-        if (written)
-            written = writeHistory(history, secrets, state);
-        if (written && history.openIntents.isEmpty())
-            log->removeUpTo(history.lastIntent);
-        return written && secrets.key ? log->encrypt(*secrets.key) : written;
-    }
-
-    StoredFile stored;
-    const std::shared_ptr<WriteAheadFile> log;
-    // The lock of `stored` guards these.
-    QSet<QString> readBack; ///< the paths that were, in their encrypted form
-    QSet<QByteArray> withheld;
-    bool hasRunsInWorkFile = false;
-    HistoryState savedState;
-    std::map<quint64, FilteredRun> filtered; ///< by id
-    quint64 filterChanges = 0;               ///< as of `filtered`
-};
-
-struct WorkKeeper::Saving
-{
-    QString complaint;
-    QSet<QByteArray> withheld;
-};
-
-struct WorkKeeper::Reading
-{
-    FileClaim::Outcome claim = FileClaim::Outcome::Others;
-    SavedWork work;
-    QString complaint;
-    QUuid missingKey;
-    bool hasLog = false;
-    bool isInTheWay = false; ///< it can neither be read nor be renamed
-};
-
 WorkKeeper::WorkKeeper(PendingChanges &pending, Journal &journal, TemplateStore &templates,
                        const QString &path, QObject *parent)
     : QObject(parent)
@@ -168,8 +56,9 @@ WorkKeeper::WorkKeeper(PendingChanges &pending, Journal &journal, TemplateStore 
     , m_templates(templates)
     , m_path(path)
     , m_firstWait(firstWait)
-    , m_file(std::make_shared<File>(path))
-    , m_log(std::make_unique<WriteAheadLog>(m_file->log, m_secrets, m_lastingRuns))
+    , m_keyWait(std::make_unique<WorkKeyWait>())
+    , m_file(std::make_shared<WorkFile>(path))
+    , m_log(std::make_unique<WriteAheadLog>(m_file->log(), m_secrets, m_lastingRuns))
     , m_conflicts(std::make_unique<WorkConflicts>(pending, templates))
 {
     m_secrets.masks = pending.drafts().masks();
@@ -178,20 +67,24 @@ WorkKeeper::WorkKeeper(PendingChanges &pending, Journal &journal, TemplateStore 
     connect(&m_pause, &QTimer::timeout, this, [this] { (void)save(); });
     m_turn.setSingleShot(true);
     connect(&m_turn, &QTimer::timeout, this, &WorkKeeper::read);
-    m_keyWait.setSingleShot(true);
-    m_keyWait.setInterval(usualKeyWait);
-    connect(&m_keyWait, &QTimer::timeout, this, [this] {
-        if (m_isWaitingForKey)
-            return endKeyWait();
+    connect(m_keyWait.get(), &WorkKeyWait::readyToRead, this, &WorkKeeper::read);
+    connect(m_keyWait.get(), &WorkKeyWait::loadingIsSlow, this, [this] {
         suspendLog();
         logState(LogCategory::Storage, this, {"waits for the keychain"});
         emit waitingForKey();
     });
+    connect(m_keyWait.get(), &WorkKeyWait::keyMissing, this, [this] {
+        suspendLog();
+        emit keyMissing();
+    });
+    connect(m_keyWait.get(), &WorkKeyWait::keyAdded, this, &WorkKeeper::startEncrypting);
+    connect(m_keyWait.get(), &WorkKeyWait::keychainLocked, this, &WorkKeeper::keyLocked);
+    connect(m_keyWait.get(), &WorkKeyWait::waitEnded, this, &WorkKeeper::resumeSaving);
     connect(m_log.get(), &WriteAheadLog::aboutToAppend, this, &WorkKeeper::requestKey);
     connect(&pending.drafts(), &DraftStore::changed, this, &WorkKeeper::changed);
     connect(&pending.drafts(), &DraftStore::newKeyChanged, this, &WorkKeeper::changed);
     const auto historyChanged = [this] {
-        ++m_history.journalChanges;
+        ++m_journalChanges;
         changed();
     };
     connect(&journal, &Journal::changed, this, historyChanged);
@@ -212,9 +105,9 @@ WorkKeeper::~WorkKeeper()
 {
     m_pending.setKept(false);
     m_journal.setLog(nullptr);
-    m_isWaitingForKey = false;
-    m_history.dropsValues = !m_secrets.key && !m_secrets.keepsAll && hasPassingValues();
-    if ((m_dirty || m_history.dropsValues) && m_started)
+    m_keyWait->cancel(); // the last save cannot be deferred
+    m_dropsValues = !m_secrets.key && !m_secrets.keepsAll && hasPassingValues();
+    if ((m_dirty || m_dropsValues) && m_state == State::Open)
         (void)save();
 }
 
@@ -239,30 +132,20 @@ void WorkKeeper::start()
 
 void WorkKeeper::stop()
 {
-    if (std::exchange(m_stopped, true))
+    if (m_state == State::Stopped)
         return;
     m_pause.stop();
     m_turn.stop();
-    m_keyWait.stop();
-    m_keyCall.cancel();
-    m_missingKey = QUuid();
-    m_isWaitingForKey = false;
+    m_keyWait->cancel();
     suspendLog();
     for (const Promise<void> &save : std::exchange(m_deferredSaves, {}))
         save.finish(Error::local(QStringLiteral("work is not kept on disk")));
     m_pending.setKept(false);
-    if (!std::exchange(m_started, false))
+    if (std::exchange(m_state, State::Stopped) != State::Open)
         return;
-    m_file->stored.disallowSaving();
+    m_file->disallowWriting();
     inBackground(
-        this,
-        [file = m_file] {
-            const auto guard = file->stored.lock();
-            file->log->discard();
-            const QString history = historyPathOf(file->stored.path());
-            const bool isHistoryRemoved = removeFile(history) || !QFile::exists(history);
-            return file->stored.remove() && isHistoryRemoved;
-        },
+        this, [file = m_file] { return file->remove(); },
         [this](bool isRemoved) {
             if (!isRemoved)
                 emit failed(QStringLiteral("%1 cannot be removed").arg(m_path));
@@ -334,64 +217,20 @@ QStringList WorkKeeper::filesIn(const QString &folder, const QString &pattern)
     return paths;
 }
 
-WorkKeeper::Reading WorkKeeper::readFile(File &file, WorkKeys keys, const SecretFilter &secrets)
-{
-    const QString &path = file.stored.path();
-    const auto guard = file.stored.lock();
-    Reading reading;
-    reading.claim = file.stored.acquireWriteLock();
-    if (reading.claim == FileClaim::Outcome::Others)
-        return reading;
-    auto work = readWork(path, keys);
-    const auto history = readWork(historyPathOf(path), keys);
-    const auto records = file.log->read(&keys);
-    reading.missingKey = keys.missing();
-    if (!reading.missingKey.isNull()) {
-        file.stored.releaseWriteLock(); // so that Clear Local Data can delete a file whose key is gone
-        return reading;
-    }
-    const auto setAside = [&reading](const QString &unreadable, const Error &error) {
-        const auto aside =
-            WholeFile(unreadable, WholeFile::Rights::Owner).setAside(QStringLiteral("unreadable"));
-        reading.isInTheWay |= !aside;
-        reading.complaint =
-            aside ? QStringLiteral("%1: %2; it was renamed to %3").arg(unreadable, error.detail, *aside)
-                  : QStringLiteral("%1: %2; it cannot be renamed: %3")
-                        .arg(unreadable, error.detail, aside.error().detail);
-    };
-    if (work)
-        reading.work = std::move(*work);
-    else
-        setAside(path, work.error());
-    file.hasRunsInWorkFile = !reading.work.runs.empty() || !reading.work.openIntents.isEmpty();
-    if (!history)
-        setAside(historyPathOf(path), history.error());
-    else if (QFile::exists(historyPathOf(path)))
-        reading.work.addHistory(*history);
-    reading.hasLog = QFile::exists(file.log->path());
-    if (records)
-        reading.work.recover(*records);
-    else
-        setAside(file.log->path(), records.error());
-    if (!secrets.keepsAll)
-        reading.work.findSecrets(secrets.rules);
-    return reading;
-}
-
 void WorkKeeper::read()
 {
     inBackground(
         this,
-        [file = m_file, keys = m_keys ? m_keys->loadedKeys() : WorkKeys(), secrets = m_secrets] {
-            return readFile(*file, keys, secrets);
+        [file = m_file, keys = m_keyWait->loadedKeys(), secrets = m_secrets] {
+            return file->read(keys, secrets);
         },
-        [this, rules = m_secrets.rules](const Reading &reading) {
-            if (m_stopped) {
-                m_file->stored.releaseWriteLock();
+        [this, rules = m_secrets.rules](const WorkReading &reading) {
+            if (m_state == State::Stopped) {
+                m_file->unlock();
             } else if (reading.claim == FileClaim::Outcome::Others) {
                 wait();
             } else if (!reading.missingKey.isNull()) {
-                loadKey(reading.missingKey);
+                m_keyWait->loadKey(reading.missingKey);
             } else if (rules != m_secrets.rules && reading.complaint.isEmpty()) {
                 read(); // the new rules may find more secrets that have to stay
             } else {
@@ -408,7 +247,7 @@ void WorkKeeper::wait()
     suspendLog();
     // The lock file that a crash has left cannot be replaced on a full disk.
     letFinish(m_log->checkDiskSpace(1), this, [this](const Result<void> &room) {
-        if (m_started || m_stopped)
+        if (m_state == State::Open || m_state == State::Stopped)
             return;
         if (room)
             emit waiting();
@@ -426,67 +265,42 @@ void WorkKeeper::suspendLog()
 
 void WorkKeeper::useKeys(WorkKeySource *source)
 {
-    m_keys = source;
-    if (source)
-        connect(source, &WorkKeySource::keyAdded, this, &WorkKeeper::takeKey);
+    m_keyWait->setSource(source);
 }
 
-void WorkKeeper::loadKey(const QUuid &id)
+void WorkKeeper::setKeyWait(int milliseconds)
 {
-    m_keyWait.start();
-    m_keyCall =
-        m_keys ? m_keys->loadKeyFromKeychain(id) : answered<void>(Error{.kind = ErrorKind::Unsupported});
-    m_keyCall.then(this, [this, id](const Result<void> &loaded) {
-        m_keyWait.stop();
-        if (loaded)
-            return read();
-        m_missingKey = id;
-        suspendLog();
-        emit keyMissing();
-    });
+    m_keyWait->setTimeout(milliseconds);
 }
 
 void WorkKeeper::retry()
 {
-    if (!std::exchange(m_missingKey, {}).isNull())
-        read();
+    m_keyWait->retry();
 }
 
-/// Asks once. A key that comes later reaches takeKey().
+/// Asks once, and holds the log and the saves meanwhile. A key that comes later reaches startEncrypting().
 void WorkKeeper::requestKey()
 {
-    if (!m_started || !m_keys || m_secrets.key || std::exchange(m_hasAskedForKey, true))
+    if (m_state != State::Open || m_secrets.key || !m_keyWait->mayRequestKey())
         return;
-    m_isWaitingForKey = true;
     m_log->setAppendingPaused(true);
-    m_keyWait.start();
-    m_keyCall = m_keys->loadOrCreateEncryptionKey();
-    m_keyCall.then(this, [this](const Result<void> &provided) {
-        if (!provided && m_keys && m_keys->isKeychainLocked())
-            emit keyLocked();
-        if (m_isWaitingForKey) // else takeKey() was called, or the time is over
-            endKeyWait();
-    });
+    m_keyWait->requestKey();
 }
 
-void WorkKeeper::takeKey()
+void WorkKeeper::startEncrypting()
 {
-    if (m_keys->loadedKeys().contains(m_missingKey))
-        return retry();
-    if (!m_started || m_secrets.key)
+    if (m_state != State::Open || m_secrets.key)
         return;
-    m_secrets.key = m_keys->loadedKeys().latest();
-    ++m_history.filterChanges;
+    m_secrets.key = m_keyWait->loadedKeys().latest();
+    ++m_filterChanges;
     m_dirty = m_dirty || hasWork();
     emit encrypted();
     m_pending.emitKeptChanged();
-    endKeyWait();
+    m_keyWait->endWait();
 }
 
-void WorkKeeper::endKeyWait()
+void WorkKeeper::resumeSaving()
 {
-    m_keyWait.stop();
-    m_isWaitingForKey = false;
     m_log->setAppendingPaused(false);
     reportStoredSecrets();
     if (m_deferredSaves.empty() && !(m_secrets.key && m_dirty))
@@ -505,13 +319,13 @@ bool WorkKeeper::hasWork() const
            !m_templates.texts().isEmpty();
 }
 
-void WorkKeeper::take(const Reading &reading)
+void WorkKeeper::take(const WorkReading &reading)
 {
     SavedWork mergeable = reading.work;
     m_conflicts->extractConflicts(mergeable);
-    m_started = !reading.isInTheWay;
+    m_state = reading.isInTheWay ? State::Blocked : State::Open;
     const bool hadWork = std::exchange(m_dirty, false);
-    m_secrets.key = m_keys ? m_keys->loadedKeys().latest() : std::nullopt;
+    m_secrets.key = m_keyWait->loadedKeys().latest();
     const bool needsMigration = m_secrets.key && !reading.work.key && !reading.work.isEmpty();
     if (!reading.work.isEmpty())
         requestKey();
@@ -530,12 +344,15 @@ void WorkKeeper::take(const Reading &reading)
     addOrigin(std::exchange(m_origin, reading.work.origin));
     m_pause.stop();
     m_dirty = false; // what was just read need not be written
-    m_history.journalChanges = hadRuns || reading.hasLog || needsMigration ? 1 : 0;
+    m_journalChanges = hadRuns || reading.hasLog || needsMigration ? 1 : 0;
     m_lostWork = reading.work.withheld;
     if (hadWork || reading.hasLog || needsMigration || !reading.work.withheld.isEmpty())
         changed();
-    m_journal.setLog(m_started ? m_log.get() : nullptr);
-    m_started ? m_log->start(reading.work.lastIntent) : m_log->failWaitingIntents();
+    m_journal.setLog(m_state == State::Open ? m_log.get() : nullptr);
+    if (m_state == State::Open)
+        m_log->start(reading.work.lastIntent);
+    else
+        m_log->failWaitingIntents();
     logState(LogCategory::Storage, this,
              {"read", reading.work.drafts.size(), "drafts and", reading.work.staged.size(),
               "staged changes, encrypted", reading.work.key.has_value(), "problem",
@@ -569,7 +386,8 @@ void WorkKeeper::addStoredSecrets(const SavedWork &work)
 
 void WorkKeeper::reportStoredSecrets()
 {
-    if (!m_isWaitingForKey && (m_secrets.key ? m_hasStoredKubernetesSecrets : !m_secrets.stored.isEmpty()))
+    if (!m_keyWait->isWaitingToEncrypt() &&
+        (m_secrets.key ? m_hasStoredKubernetesSecrets : !m_secrets.stored.isEmpty()))
         emit storedSecretsFound();
 }
 
@@ -578,7 +396,7 @@ void WorkKeeper::setSecretRules(const std::shared_ptr<const SecretRules> &rules)
     m_changingRules.cancel();
     if (secretPatternsOf(rules) == secretPatternsOf(m_secrets.rules))
         return;
-    if (!m_started) {
+    if (m_state != State::Open) {
         m_secrets.rules = rules;
         return;
     }
@@ -594,7 +412,7 @@ void WorkKeeper::setSecretRules(const std::shared_ptr<const SecretRules> &rules)
         },
         [this, rules](const SavedWork &stored) {
             m_secrets.rules = rules;
-            ++m_history.filterChanges;
+            ++m_filterChanges;
             addStoredSecrets(stored);
             m_pending.emitKeptChanged();
             changed();
@@ -617,7 +435,7 @@ qsizetype WorkKeeper::withheldChangeCount() const
 void WorkKeeper::removeStoredSecrets()
 {
     m_secrets.stored.clear();
-    ++m_history.filterChanges;
+    ++m_filterChanges;
     m_hasStoredKubernetesSecrets = false;
     m_pending.emitKeptChanged();
     (void)save();
@@ -632,42 +450,19 @@ void WorkKeeper::setCellBackup(std::optional<Draft> draft)
 void WorkKeeper::changed()
 {
     m_dirty = true;
-    if (m_started && !m_pause.isActive())
+    if (m_state == State::Open && !m_pause.isActive())
         m_pause.start();
     if (hasWork())
         requestKey();
 }
 
-WorkKeeper::Saving WorkKeeper::writeFile(File &file, quint64 version, const SavedWork &all,
-                                         const SecretFilter &secrets, const HistoryState &state)
-{
-    const auto guard = file.stored.lock();
-    Result<void> saved = file.stored.save(version, [&] {
-        SavedWork kept = all;
-        const SavedWork history = kept.takeHistory();
-        file.withheld = {};
-        if (!secrets.keepsAll && kept.withhold(secrets)) {
-            for (const SharedChange &change : all.staged) {
-                if (!changeOf(kept.staged, change->write.key))
-                    file.withheld += change->write.key;
-            }
-        }
-        return file.write(kept, history, secrets, state);
-    });
-    // A lock file that cannot be written does not tell why.
-    if (const Result<void> room = saved ? saved : file.log->checkDiskSpace(1); !room)
-        saved = room;
-    return {saved ? QString() : QStringLiteral("%1: %2").arg(file.stored.path(), saved.error().detail),
-            file.withheld};
-}
-
 Call<void> WorkKeeper::save()
 {
-    if (!m_started)
+    if (m_state != State::Open)
         return answered<void>(Error::local(QStringLiteral("%1 has another keeper").arg(m_path)));
     m_pause.stop();
-    m_dirty = m_isWaitingForKey;
-    if (m_isWaitingForKey)
+    m_dirty = m_keyWait->isWaitingToEncrypt();
+    if (m_keyWait->isWaitingToEncrypt())
         return m_deferredSaves.emplace_back().call();
     SavedWork work = workOf(m_pending.drafts(), m_journal, m_pending.stage(), m_templates);
     if (m_cellBackup && !m_pending.drafts().contains(m_cellBackup->key))
@@ -684,13 +479,14 @@ Call<void> WorkKeeper::save()
     m_pending.setKept(isWhole);
     if (work.draftsLeftOut > 0)
         emit failed(QStringLiteral("%1 drafts are too large to be kept").arg(work.draftsLeftOut));
-    auto writing = onWorker<Saving>(this, [all = std::move(work), secrets = m_secrets, file = m_file,
-                                           state = m_history, version = m_file->stored.nextVersion()] {
-        return writeFile(*file, version, all, secrets, state);
-    });
+    const WorkFile::HistoryState state{
+        .journalChanges = m_journalChanges, .filterChanges = m_filterChanges, .dropsValues = m_dropsValues};
+    auto writing = onWorker<WorkFile::Written>(
+        this, [all = std::move(work), secrets = m_secrets, file = m_file, state,
+               version = m_file->nextVersion()] { return file->write(version, all, secrets, state); });
     const Promise<void> promise;
     ++m_savesUnderWay;
-    letFinish(std::move(writing), this, [this, promise, isWhole](const Result<Saving> &saving) {
+    letFinish(std::move(writing), this, [this, promise, isWhole](const Result<WorkFile::Written> &saving) {
         --m_savesUnderWay;
         if (!saving->complaint.isEmpty()) {
             m_pending.setKept(false);

@@ -8,7 +8,6 @@
 
 #include <QByteArrayList>
 #include <QObject>
-#include <QPointer>
 #include <QSet>
 #include <QTimer>
 
@@ -22,20 +21,25 @@ class Journal;
 class PendingChanges;
 class TemplateStore;
 class WorkConflicts;
+class WorkFile;
 class WorkKeySource;
+class WorkKeyWait;
 class WriteAheadLog;
 struct SavedWork;
+struct WorkReading;
 
 /// Saves drafts, journal, stage and templates of one key space in a file, and restores them at the next
 /// start. Only this user can read the file (0600). It is written a short time after each change and when this
 /// object is destroyed. If there is nothing to save, there is no file. The former values of a write do not
 /// wait for that: the keeper gives the journal a WriteAheadLog. The journal has a second file, with the
-/// suffix
-/// ".history", which is written only when the journal changes. What is said of the file holds for both.
+/// suffix ".history", which is written only when the journal changes. What is said of the file holds for
+/// both.
 ///
-/// Worker threads read and write the file. The program does not end before an open write has ended. A file
-/// that cannot be read is never overwritten: it is renamed with the suffix ".unreadable". If the renaming
-/// fails, nothing is saved.
+/// This class decides what is saved and when. A WorkFile reads and writes on worker threads, and a
+/// WorkKeyWait waits for the keychain.
+///
+/// The program does not end before an open write has ended. A file that cannot be read is never overwritten:
+/// it is renamed with the suffix ".unreadable". If the renaming fails, nothing is saved.
 ///
 /// With useKeys(), all files are encrypted. The key is first asked for when there is something to store or
 /// an encrypted file to read. A file whose key is missing is left as it is, and nothing is saved.
@@ -123,7 +127,7 @@ public:
     /// doubles up to five times. After the third attempt, waiting() is emitted.
     void setWait(int milliseconds) { m_firstWait = milliseconds; }
     /// Sets how long writes and saves wait for the keychain. After that they go on as without one.
-    void setKeyWait(int milliseconds) { m_keyWait.setInterval(milliseconds); }
+    void setKeyWait(int milliseconds);
     [[nodiscard]] QString path() const { return m_path; }
 
 signals:
@@ -149,36 +153,23 @@ signals:
     void keyLocked();
 
 private:
-    struct File;
-    struct Reading;
-
-    /// The history file is written when this differs from the last time. It has counters, not flags, because
-    /// a save is skipped if a later one overtakes it.
-    struct HistoryState
-    {
-        quint64 journalChanges = 0;
-        quint64 filterChanges = 0;
-        bool dropsValues = false; ///< of all but the lasting runs
-
-        bool operator==(const HistoryState &) const = default;
+    enum class State {
+        Opening, ///< the file is not read yet; it may have another keeper, or its key may be missing
+        Open,    ///< the file was read or set aside; only now may it be written
+        Blocked, ///< the file can neither be read nor be set aside
+        Stopped, ///< by stop(), for good
     };
 
-    struct Saving;
-
-    [[nodiscard]] static Reading readFile(File &file, WorkKeys keys, const SecretFilter &secrets);
-    [[nodiscard]] static Saving writeFile(File &file, quint64 version, const SavedWork &all,
-                                          const SecretFilter &secrets, const HistoryState &state);
     void read();
     void wait();
     void suspendLog();
-    void loadKey(const QUuid &id);
     void requestKey();
-    void takeKey();
-    void endKeyWait();
+    void startEncrypting();
+    void resumeSaving();
     void reportStoredSecrets();
     [[nodiscard]] bool hasWork() const;
     [[nodiscard]] bool hasPassingValues() const;
-    void take(const Reading &reading);
+    void take(const WorkReading &reading);
     void changed();
 
     PendingChanges &m_pending;
@@ -188,26 +179,23 @@ private:
     QTimer m_pause;
     QTimer m_turn;
     int m_firstWait;
-    int m_waits = 0;        // how often the file had another keeper
-    bool m_started = false; // the file was read or set aside, and may be written
-    bool m_stopped = false;
+    int m_waits = 0; // how often the file had another keeper
+    State m_state = State::Opening;
     bool m_dirty = false;
     int m_savesUnderWay = 0;
     bool m_hasStoredKubernetesSecrets = false;
-    bool m_hasAskedForKey = false;  // to encrypt with
-    bool m_isWaitingForKey = false; // the same; the log is held, and saves are deferred
-    QUuid m_missingKey;
-    QPointer<WorkKeySource> m_keys;
-    QTimer m_keyWait;
-    Call<void> m_keyCall;
+    std::unique_ptr<WorkKeyWait> m_keyWait;
     Call<void> m_changingRules;
-    std::vector<Promise<void>> m_deferredSaves;
-    QSet<QByteArray> m_withheld; // the keys of staged changes
+    std::vector<Promise<void>> m_deferredSaves; // until the wait for a key to encrypt with has ended
+    QSet<QByteArray> m_withheld;                // the keys of staged changes
     QSet<quint64> m_lastingRuns;
-    HistoryState m_history;
+    // See WorkFile::HistoryState for these three.
+    quint64 m_journalChanges = 0;
+    quint64 m_filterChanges = 0;
+    bool m_dropsValues = false;
     WithheldWork m_lostWork;
     SecretFilter m_secrets;
-    std::shared_ptr<File> m_file; // shared with the workers
+    std::shared_ptr<WorkFile> m_file; // shared with the workers
     std::unique_ptr<WriteAheadLog> m_log;
     std::unique_ptr<WorkConflicts> m_conflicts;
     WorkOrigin m_origin;
