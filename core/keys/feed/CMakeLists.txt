@@ -3,6 +3,8 @@ etcdscope_module(
   SOURCES
   batchpacer.cpp
   batchpacer.h
+  cachedstart.cpp
+  cachedstart.h
   demandloader.cpp
   demandloader.h
   directoryreader.cpp
@@ -11,6 +13,8 @@ etcdscope_module(
   expiryreader.h
   feedlag.cpp
   feedlag.h
+  feedpolling.cpp
+  feedpolling.h
   historycheck.cpp
   historycheck.h
   indexcache.cpp
@@ -24,14 +28,14 @@ etcdscope_module(
   leasetimes.h
   livefeed.cpp
   livefeed.h
-  livefeedcache.cpp
-  livefeedlag.cpp
   loadmode.h
   rangescan.cpp
   rangescan.h
   rangewatches.cpp
   rangewatches.h
   readretry.h
+  recentchanges.cpp
+  recentchanges.h
   revisionclock.cpp
   revisionclock.h
   rowdetails.cpp

@@ -2,9 +2,17 @@
 #include "core/keys/feed/livefeed.h"
 
 #include "core/base/diagnosticlog.h"
+#include "core/keys/feed/batchpacer.h"
+#include "core/keys/feed/cachedstart.h"
+#include "core/keys/feed/expiryreader.h"
 #include "core/keys/feed/feedlag.h"
+#include "core/keys/feed/feedpolling.h"
+#include "core/keys/feed/historycheck.h"
 #include "core/keys/feed/indexcache.h"
+#include "core/keys/feed/recentchanges.h"
 #include "core/keys/index/keyindex.h"
+
+#include <QDateTime>
 
 #include <algorithm>
 #include <initializer_list>
@@ -14,7 +22,6 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int fadeInterval = 750;
 constexpr int rereadInterval = 4'000; // milliseconds that a watch which may be held back has to say something
 constexpr qint64 shortestPollPause = 2'000; // milliseconds
 constexpr qint64 healthy = 5'000; // milliseconds a watch must have stood for its loss to be a first one
@@ -42,9 +49,11 @@ LiveFeed::LiveFeed(KeyStore &store, KeyIndex &index, QObject *parent)
     , m_index(index)
     , m_wholeLoader(store, index)
     , m_demandLoader(store, index)
+    , m_pacer(std::make_unique<BatchPacer>())
     , m_watches(store)
-    , m_expiry(store, index)
-    , m_history(store, index, m_watches)
+    , m_expiry(std::make_unique<ExpiryReader>(store, index))
+    , m_history(std::make_unique<HistoryCheck>(store, index, m_watches))
+    , m_recent(std::make_unique<RecentChanges>([this] { return std::max(m_position, m_watches.newest()); }))
     , m_lag(std::make_unique<FeedLag>(store, m_watches))
 {
     for (KeyLoader *loader : std::initializer_list<KeyLoader *>{&m_wholeLoader, &m_demandLoader}) {
@@ -53,7 +62,7 @@ LiveFeed::LiveFeed(KeyStore &store, KeyIndex &index, QObject *parent)
         connect(loader, &KeyLoader::progressed, this, &LiveFeed::applyPending); // if changes have waited
         connect(loader, &KeyLoader::progressed, this, [this] {
             if (m_state == State::Live)
-                m_expiry.start();
+                m_expiry->start();
         });
         connect(loader, &KeyLoader::finished, this, &LiveFeed::loaderFinished);
     }
@@ -65,22 +74,22 @@ LiveFeed::LiveFeed(KeyStore &store, KeyIndex &index, QObject *parent)
     connect(m_lag.get(), &FeedLag::watchLagChanged, this, &LiveFeed::followLag);
     connect(m_lag.get(), &FeedLag::watchStoppedDelivering, this,
             [this] { reconnect(m_lag->lagMilliseconds()); });
-    connect(&m_pacer, &BatchPacer::wake, this, &LiveFeed::applyPending);
-    connect(&m_history, &HistoryCheck::finished, this, &LiveFeed::verified);
-    connect(&m_history, &HistoryCheck::undecided, this, [this] {
+    connect(m_pacer.get(), &BatchPacer::wake, this, &LiveFeed::applyPending);
+    connect(m_history.get(), &HistoryCheck::finished, this, &LiveFeed::verified);
+    connect(m_history.get(), &HistoryCheck::undecided, this, [this] {
         m_watches.close();
         listAgain();
     });
     m_retry.setSingleShot(true);
     connect(&m_retry, &QTimer::timeout, this, &LiveFeed::retry);
-    m_fade.setInterval(fadeInterval);
-    connect(&m_fade, &QTimer::timeout, this, &LiveFeed::fade);
+    connect(this, &LiveFeed::applied, m_recent.get(), &RecentChanges::startFading);
+    connect(m_recent.get(), &RecentChanges::faded, this, &LiveFeed::recentChanged);
 }
 
 LiveFeed::~LiveFeed()
 {
     blockSignals(true);
-    if (m_cache)
+    if (m_cachedStart)
         keepInCache();
 }
 
@@ -92,16 +101,12 @@ void LiveFeed::start(const KeyRanges &ranges, LoadMode mode)
     if (std::exchange(m_mode, mode) != mode || ranges.isEmpty())
         m_index.clear();
     m_loader = mode == LoadMode::Everything ? static_cast<KeyLoader *>(&m_wholeLoader) : &m_demandLoader;
-    m_complete = false;
-    m_isFromCache = m_isFromCache && m_index.rowCount(rootDirectory) > 0;
+    if (m_cachedStart && m_index.rowCount(rootDirectory) == 0)
+        m_cachedStart->markReplaced();
     const Position reached = std::max(m_position, m_watches.applied());
-    m_position = {};
-    m_gap = {};
-    m_bridging = false;
+    resetProgress();
     m_partlyCompared = false;
     m_startedOver = 0;
-    m_recentSince = {};
-    m_recentNext = {};
     m_lastError.reset();
     m_backoff.reset();
     m_silence = 0;
@@ -119,17 +124,26 @@ void LiveFeed::start(const KeyRanges &ranges, LoadMode mode)
 /// Ends what is under way, in whatever state.
 void LiveFeed::halt()
 {
-    if (m_isFromCache)
-        tellOfCached();
-    m_awaitsCache = false;
+    if (m_cachedStart)
+        m_cachedStart->interrupt();
     m_retry.stop();
     m_probe.cancel();
-    m_history.cancel();
+    m_history->cancel();
     m_loader->cancel();
     m_watches.close();
-    m_expiry.stop();
+    m_expiry->stop();
     m_opened.invalidate();
-    m_isPolling = false;
+    m_polling.reset();
+}
+
+/// Forgets up to where the index is true. Every load from the beginning does this, after halt().
+void LiveFeed::resetProgress()
+{
+    m_complete = false;
+    m_position = {};
+    m_gap = {};
+    m_bridging = false;
+    m_recent->reset({});
 }
 
 void LiveFeed::load(bool compare, Position notBefore)
@@ -172,7 +186,7 @@ void LiveFeed::cancelReading()
 {
     // The watches go on from where they were, and what was read meanwhile is newer than what they repeat. A
     // directory that was read by half does not allow that.
-    const bool goesOn = m_state == State::Comparing && m_complete && !m_bridging && !m_isFromCache &&
+    const bool goesOn = m_state == State::Comparing && m_complete && !m_bridging && !isFromCache() &&
                         m_mode == LoadMode::Everything && m_watches.areOf(m_ranges);
     if (!goesOn) {
         stop();
@@ -217,13 +231,13 @@ void LiveFeed::reconnect(qint64 silence)
 
 void LiveFeed::retryNow()
 {
-    if (m_retry.isActive() && !m_isPolling)
+    if (m_retry.isActive() && !isPolling())
         m_retry.start(0);
 }
 
 bool LiveFeed::isHistoryInDoubt() const
 {
-    if (m_isPolling || m_state == State::Live || m_state == State::Idle || m_state == State::Failed)
+    if (isPolling() || m_state == State::Live || m_state == State::Idle || m_state == State::Failed)
         return false;
     return m_state == State::Reconnecting || m_bridging || m_lastError;
 }
@@ -248,9 +262,9 @@ void LiveFeed::setState(State state)
         m_lag->start(staleFor());
         m_stale.invalidate();
         m_silence = 0;
-        m_expiry.start();
+        m_expiry->start();
     } else {
-        m_expiry.stop();
+        m_expiry->stop();
         m_lag->stop();
     }
     m_state = state;
@@ -281,27 +295,26 @@ void LiveFeed::loaderFinished(const std::optional<Error> &error)
     const Position before = m_position;
     m_complete = true;
     m_position = m_loader->position();
-    m_isFromCache = false;
+    if (m_cachedStart)
+        m_cachedStart->markReplaced();
     m_watches.reset(m_ranges, m_position);
     if (m_loader == &m_wholeLoader) // a scout may have found newer keys
         m_watches.noteListed({m_index.newestChange().modRevision});
-    if (!m_recentSince.isValid() || compared) {
-        m_recentSince = m_position;
-        m_recentNext = m_position;
-    }
+    if (!m_recent->since().isValid() || compared)
+        m_recent->reset(m_position);
     const bool bridged = compared && std::exchange(m_bridging, false);
     if (bridged)
         m_gap = {before, m_position};
     m_isReturn = false;
     m_listingTime = m_listed.elapsed();
-    if (m_isPolling) {
+    if (isPolling()) {
         m_stale.start();
         m_silence = m_listingTime;
     }
     // Reading many keys again and again must not load the cluster.
     if (m_store.features().watchesMayBeHeldBack)
-        m_watches.setOpenDeadline(std::max(rereadInterval, m_isPolling ? int(4 * m_listingTime) : 0));
-    if (isOverloaded() && !mayWatchAgain(before))
+        m_watches.setOpenDeadline(std::max(rereadInterval, isPolling() ? int(4 * m_listingTime) : 0));
+    if (isPolling() && !mayWatchAgain(before))
         m_retry.start(int(std::max(shortestPollPause, 2 * m_listingTime)));
     else
         m_watches.open();
@@ -319,7 +332,7 @@ void LiveFeed::watchesOpened()
     } else if (m_state == State::CatchingUp) {
         m_heard.start();
         m_opened.start();
-        m_quiet.start();
+        m_cachedStart->restartQuietTime();
         goLiveIfCaughtUp();
     } else if (m_isReturn || m_watches.isBehind()) {
         verify();
@@ -332,17 +345,17 @@ void LiveFeed::watchesOpened()
 void LiveFeed::verify()
 {
     using enum HistoryCheck::Extent;
-    m_history.start(readableKey(), m_state == State::Live           ? Now
-                                   : m_mode == LoadMode::Everything ? ThenAndKeys
-                                                                    : Then);
+    m_history->start(readableKey(), m_state == State::Live           ? Now
+                                    : m_mode == LoadMode::Everything ? ThenAndKeys
+                                                                     : Then);
 }
 
 void LiveFeed::verified(const std::optional<Error> &error, bool isSame)
 {
     if (!error || isFinal(error->kind))
-        m_heard = m_history.asked();
+        m_heard = m_history->asked();
     if (!error && isSame)
-        noteStorePosition(m_history.answeredAt());
+        noteStorePosition(m_history->answeredAt());
     if (m_state == State::CatchingUp) {
         catchUp(error, isSame);
     } else if (!error && !isSame) {
@@ -373,10 +386,11 @@ QByteArray LiveFeed::readableKey() const
 void LiveFeed::goLive()
 {
     m_lastError.reset();
-    m_isPolling = false;
-    m_isFromCache = false;
-    if (m_cache)
-        m_cache->confirm();
+    m_polling.reset();
+    if (m_cachedStart) {
+        m_cachedStart->markReplaced();
+        m_cachedStart->cache().confirm();
+    }
     m_opened.start();
     setState(State::Live);
     applyPending(); // what came during the check
@@ -384,17 +398,17 @@ void LiveFeed::goLive()
 
 void LiveFeed::check()
 {
-    if (m_state == State::Live && !m_history.isActive())
+    if (m_state == State::Live && !m_history->isActive())
         verify();
 }
 
 void LiveFeed::replaceHistory()
 {
-    const bool wasFromCache = m_isFromCache;
+    const bool wasFromCache = isFromCache();
     m_clock.clear();
     loadAnew();
     if (wasFromCache) // nothing else in this session has seen that history
-        m_cache->reject(IndexCache::Flaw::OtherHistory);
+        m_cachedStart->cache().reject(IndexCache::Flaw::OtherHistory);
     else
         emit historyReplaced();
 }
@@ -402,16 +416,12 @@ void LiveFeed::replaceHistory()
 void LiveFeed::loadAnew()
 {
     halt();
-    m_isFromCache = false;
+    if (m_cachedStart)
+        m_cachedStart->markReplaced();
     m_wholeLoader.setClusterId(0);
-    m_complete = false;
-    m_position = {};
+    resetProgress();
     m_watches.reset(m_ranges, {});
     m_lag->forgetHistory();
-    m_gap = {};
-    m_bridging = false;
-    m_recentSince = {};
-    m_recentNext = {};
     becomeStale();
     m_index.clear();
     load(false, {});
@@ -423,24 +433,22 @@ void LiveFeed::applyPending()
     if (!m_watches.hasPending())
         return;
     m_watches.holdBack();
-    const bool isInDoubt = m_history.isActive() && m_state != State::Live;
-    if (isInDoubt || m_loader->holdsChanges() || !m_pacer.ready())
+    const bool isInDoubt = m_history->isActive() && m_state != State::Live;
+    if (isInDoubt || m_loader->holdsChanges() || !m_pacer->ready())
         return;
     m_heard.start();
-    m_pacer.batchStarted();
-    m_changesSeen += m_watches.take(m_index, m_pacer);
-    m_pacer.batchApplied();
+    m_pacer->batchStarted();
+    m_changesSeen += m_watches.take(m_index, *m_pacer);
+    m_pacer->batchApplied();
     m_clock.addMark({.revision = m_watches.applied().value, .seenBy = m_clock.now()});
     if (m_state == State::Live)
-        m_expiry.start();
-    if (!m_fade.isActive())
-        m_fade.start();
+        m_expiry->start();
     if (m_watches.hasPending())
-        (void)m_pacer.ready(); // asks for wake()
+        (void)m_pacer->ready(); // asks for wake()
     advance();
     emit applied();
     if (m_state == State::CatchingUp) {
-        m_quiet.start();
+        m_cachedStart->restartQuietTime();
         goLiveIfCaughtUp();
     }
     m_watches.settle();
@@ -457,9 +465,9 @@ void LiveFeed::advance()
 void LiveFeed::watchFinished(const std::optional<Error> &error, const KeyRange &range)
 {
     m_probe.cancel();
-    m_history.cancel();
+    m_history->cancel();
     if (error && error->kind == ErrorKind::Compacted) {
-        m_bridging = !m_isFromCache;
+        m_bridging = !isFromCache();
         listAgain();
     } else if (error && isHeldBack(*error)) {
         pollInstead(*error);
@@ -481,8 +489,7 @@ void LiveFeed::pollInstead(const Error &error)
             lose(error);
             return;
         }
-        m_isPolling = true;
-        m_isOverloaded = false;
+        m_polling = std::make_unique<FeedPolling>();
         listAgain();
     });
 }
@@ -508,14 +515,14 @@ void LiveFeed::refuse(const KeyRange &range)
 
 void LiveFeed::lose(const Error &error)
 {
-    if (m_isFromCache && isFinal(error.kind)) { // names that this user may not read do not stay on screen
+    if (isFromCache() && isFinal(error.kind)) { // names that this user may not read do not stay on screen
         loadAnew();
         if (error.kind == ErrorKind::PermissionDenied)
-            m_cache->reject(IndexCache::Flaw::OtherKeys);
+            m_cachedStart->cache().reject(IndexCache::Flaw::OtherKeys);
         return;
     }
     m_lastError = error;
-    m_isPolling = false;
+    m_polling.reset();
     becomeStale(error.silence);
     // A server that takes each watch and ends it at once must not be asked at full speed.
     if (m_opened.isValid() && m_opened.elapsed() >= healthy)
@@ -533,7 +540,7 @@ void LiveFeed::retry()
 {
     if (!m_complete || m_state == State::Comparing) {
         m_loader->resume();
-    } else if (m_isFromCache) {
+    } else if (isFromCache()) {
         checkCached();
     } else if (isOverloaded()) {
         listAgain();
@@ -551,13 +558,153 @@ void LiveFeed::listAgain()
     setState(State::Comparing);
 }
 
-void LiveFeed::fade()
+Position LiveFeed::recentSince() const
 {
-    const Position newest = std::max(m_position, m_watches.newest());
-    if (m_recentSince == newest)
-        m_fade.stop();
-    m_recentSince = std::exchange(m_recentNext, newest);
-    emit recentChanged();
+    return m_recent->since();
+}
+
+void LiveFeed::noteStorePosition(Position position)
+{
+    m_lag->addStorePosition(position);
+}
+
+bool LiveFeed::isCurrent() const
+{
+    return m_state == State::Live && !m_lag->isBehind() && !m_lag->isWatchLagUnknown() &&
+           !m_lag->isCatchingUp();
+}
+
+void LiveFeed::followLag()
+{
+    // Watches that can catch up within this many ms are kept, because polling would miss changes.
+    constexpr qint64 shortBacklog = 3'000;
+    constexpr qint64 calmTime = 120'000; // ms of watching after which the retry backoff is reset
+    const bool mayPoll =
+        m_lag->isBehind() && m_store.linkSpeed().isRemote && m_store.features().history && !isReading();
+    if (!mayPoll || m_lag->timeToCatchUp() <= std::max(listingTime(), shortBacklog)) {
+        emit lagChanged();
+        return;
+    }
+    if (m_opened.isValid() && m_opened.elapsed() > calmTime)
+        m_trials.reset();
+    auto polling = std::make_unique<FeedPolling>(m_lag->revisionsPerSecond(), m_trials.next());
+    halt();
+    m_polling = std::move(polling);
+    listAgain();
+}
+
+/// Estimates the milliseconds that listing all keys would take. The measured time of the last listing is only
+/// an upper limit: it may include an outage, and there is none if the names came from the cache.
+qint64 LiveFeed::listingTime() const
+{
+    constexpr qint64 keyBytes = 80;
+    constexpr qint64 roundTrips = 4;
+    const LinkSpeed link = m_store.linkSpeed();
+    const qint64 estimate =
+        roundTrips * link.roundTrip + loadedKeys() * keyBytes * 1'000 / link.expectedRate();
+    return m_listingTime > 0 ? std::min(m_listingTime, estimate) : estimate;
+}
+
+bool LiveFeed::isOverloaded() const
+{
+    return m_polling && m_polling->isOverloaded();
+}
+
+/// Reports a poll that has ended. `before` is the position of the previous poll.
+bool LiveFeed::mayWatchAgain(Position before)
+{
+    const bool isElsewhere = m_mode == LoadMode::Everything && m_ranges != KeyRanges(KeyRange::all()) &&
+                             m_index.newestChange().modRevision <= before.value;
+    return m_polling->finishPoll(
+        {.began = m_listed, .revisions = m_position.value - before.value, .areRangesUnchanged = isElsewhere});
+}
+
+void LiveFeed::useCache(IndexCache &cache)
+{
+    m_cachedStart = std::make_unique<CachedStart>(cache, m_index);
+    connect(m_cachedStart.get(), &CachedStart::cacheRead, this, &LiveFeed::loadOrRestore);
+    connect(m_cachedStart.get(), &CachedStart::mayHaveCaughtUp, this, &LiveFeed::goLiveIfCaughtUp);
+    // Not earlier: a user with few rights is refused all keys first, and then asks for those in the cache.
+    connect(&m_wholeLoader, &KeyLoader::firstRows, this, [&cache] { cache.drop(true); });
+    connect(&m_demandLoader, &KeyLoader::firstRows, this, [&cache] { cache.drop(false); });
+}
+
+bool LiveFeed::isFromCache() const
+{
+    return m_cachedStart && m_cachedStart->isShown();
+}
+
+bool LiveFeed::mayRestore() const
+{
+    return m_cachedStart && m_mode == LoadMode::Everything && m_cachedStart->mayRestore();
+}
+
+void LiveFeed::loadOrRestore()
+{
+    std::optional<IndexImage> image = m_cachedStart->takeImage(m_ranges);
+    if (!image) {
+        if (!m_cachedStart->isAwaitingCache())
+            load(false, {});
+        return setState(State::Loading);
+    }
+    // The file does not say whether it has all leases. It has if this server's listings have them.
+    image->contents.hasUnknownLeases = !m_store.features().leasesWithoutValues;
+    m_index.setContents(std::move(image->contents));
+    m_wholeLoader.setClusterId(image->clusterId);
+    m_watches.restore(image->places, image->term);
+    m_position = m_watches.position();
+    m_recent->reset(m_watches.applied());
+    m_silence = std::max<qint64>(0, QDateTime::currentMSecsSinceEpoch() - image->trueAt);
+    m_complete = true;
+    m_cachedStart->markShown(std::move(image->sample));
+    checkCached();
+    emit firstRows();
+    emit positionChanged();
+}
+
+void LiveFeed::checkCached()
+{
+    m_history->start(readableKey(), HistoryCheck::Extent::ThenAndKeys, m_cachedStart->sample());
+    setState(State::CatchingUp);
+}
+
+void LiveFeed::catchUp(const std::optional<Error> &error, bool isSame)
+{
+    m_cachedStart->tellListeners();
+    if (error && error->kind != ErrorKind::Compacted)
+        return lose(*error);
+    if (!error && !isSame)
+        return replaceHistory();
+    const Position storePosition = m_history->answeredAt();
+    m_cachedStart->markChecked(storePosition);
+    if (error || m_cachedStart->isTooFarBehind(m_position))
+        return listAgain();
+    m_cachedStart->prepareToWatch(m_ranges);
+    m_watches.open();
+    m_watches.fetchAhead(storePosition);
+}
+
+void LiveFeed::goLiveIfCaughtUp()
+{
+    if (m_state == State::CatchingUp && m_opened.isValid() &&
+        m_cachedStart->isCaughtUp(m_position, m_watches.hasPending()))
+        goLive();
+}
+
+/// Only keys that are exactly those of their positions are kept. Otherwise the former file stays, which is
+/// still true for its own positions.
+void LiveFeed::keepInCache()
+{
+    stop();
+    std::vector<PinnedRange> places = m_watches.places();
+    if (m_complete && !m_partlyCompared && m_mode == LoadMode::Everything && !places.empty() &&
+        m_watches.areOf(m_ranges))
+        m_cachedStart->cache().keep({.contents = m_index.takeContents(),
+                                     .places = std::move(places),
+                                     .clusterId = m_wholeLoader.clusterId(),
+                                     .term = m_watches.lastTerm(),
+                                     .trueAt = QDateTime::currentMSecsSinceEpoch() - staleFor(),
+                                     .separator = m_index.separator()});
 }
 
 } // namespace etcdscope

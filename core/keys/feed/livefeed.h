@@ -2,12 +2,8 @@
 #pragma once
 
 #include "core/base/async/backoff.h"
-#include "core/base/async/slicer.h"
 #include "core/base/error.h"
-#include "core/keys/feed/batchpacer.h"
 #include "core/keys/feed/demandloader.h"
-#include "core/keys/feed/expiryreader.h"
-#include "core/keys/feed/historycheck.h"
 #include "core/keys/feed/indexloader.h"
 #include "core/keys/feed/loadmode.h"
 #include "core/keys/feed/rangewatches.h"
@@ -15,7 +11,6 @@
 #include "core/keys/index/keyindex.h"
 #include "core/store/keystore.h"
 
-#include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QObject>
 #include <QTimer>
@@ -26,8 +21,14 @@
 
 namespace etcdscope {
 
+class BatchPacer;
+class CachedStart;
+class ExpiryReader;
 class FeedLag;
+class FeedPolling;
+class HistoryCheck;
 class IndexCache;
+class RecentChanges;
 
 /// Keeps a KeyIndex equal to the store. The feed loads ranges of keys at one position and watches each range
 /// from there. After a loss it tries again by itself. Slots may stop or restart the feed, but the observer
@@ -73,7 +74,7 @@ public:
     ~LiveFeed() override;
 
     /// Takes the keys from `cache` when the feed starts, and leaves them there when it is destroyed. `cache`
-    /// is borrowed. Call this before start(), and only for a store with history.
+    /// is borrowed. Call this at most once, before start(), and only for a store with history.
     void useCache(IndexCache &cache);
     /// See IndexLoader::useScout().
     void useScout(bool isLarge = false) { m_wholeLoader.useScout(isLarge); }
@@ -130,9 +131,9 @@ public:
     }
     /// The feed reads the ranges again every few seconds and compares, because a proxy holds watches back or
     /// because it isOverloaded(). The state alternates between Comparing and Reconnecting.
-    [[nodiscard]] bool isPolling() const { return m_isPolling; }
+    [[nodiscard]] bool isPolling() const { return m_polling != nullptr; }
     /// The feed polls because the link cannot carry all changes. It watches again when the writes calm down.
-    [[nodiscard]] bool isOverloaded() const { return m_isPolling && m_isOverloaded; }
+    [[nodiscard]] bool isOverloaded() const;
     /// How far the watches are behind the store while Live.
     [[nodiscard]] const FeedLag &lag() const { return *m_lag; }
     /// Live, and neither behind nor possibly behind.
@@ -141,7 +142,7 @@ public:
     /// while the feed is stopped, has failed or polls, because no confirmation will come then.
     [[nodiscard]] bool isHistoryInDoubt() const;
     /// The keys are those of an earlier session, and have not been up to date since.
-    [[nodiscard]] bool isFromCache() const { return m_isFromCache; }
+    [[nodiscard]] bool isFromCache() const;
     [[nodiscard]] qint64 loadedKeys() const { return m_index.keyCount() - m_index.unlistedCount(); }
     /// How many keys the ranges are known to have, loaded or not. 0 while a load has not counted them.
     [[nodiscard]] qint64 totalKeys() const;
@@ -160,7 +161,7 @@ public:
     /// A refresh() was stopped in the middle, so some keys are newer than position().
     [[nodiscard]] bool isPartlyCompared() const { return m_partlyCompared; }
     /// Keys with a modification revision above this have changed within the last one and a half seconds.
-    [[nodiscard]] Position recentSince() const { return m_recentSince; }
+    [[nodiscard]] Position recentSince() const;
     [[nodiscard]] qint64 changesSeen() const { return m_changesSeen; }
     [[nodiscard]] const SeenChanges &seen() const { return m_watches.seen(); }
     /// When the revisions were made. It is emptied with the index when the store has another history.
@@ -190,6 +191,7 @@ signals:
 
 private:
     void halt();
+    void resetProgress();
     void load(bool compare, Position notBefore);
     void loadAgain();
     void becomeStale(qint64 silence = 0);
@@ -208,18 +210,14 @@ private:
     void listAgain();
     [[nodiscard]] bool isHeldBack(const Error &error) const;
     void pollInstead(const Error &error);
-    void fade();
     void loadAnew();
 
-    // livefeedlag.cpp
     void followLag();
     [[nodiscard]] qint64 listingTime() const;
     [[nodiscard]] bool mayWatchAgain(Position before);
 
-    // livefeedcache.cpp
     [[nodiscard]] bool mayRestore() const;
     void loadOrRestore();
-    void tellOfCached();
     void checkCached();
     void catchUp(const std::optional<Error> &error, bool isSame);
     void goLiveIfCaughtUp();
@@ -232,13 +230,13 @@ private:
     KeyLoader *m_loader = &m_wholeLoader; // the one for m_mode
     LoadMode m_mode = LoadMode::Everything;
     RevisionClock m_clock;
-    BatchPacer m_pacer;
+    std::unique_ptr<BatchPacer> m_pacer;
     RangeWatches m_watches;
-    ExpiryReader m_expiry;    // works while Live
-    HistoryCheck m_history;   // uses m_watches
-    Call<ReadResult> m_probe; // tells whether reads come through where watches do not
+    std::unique_ptr<ExpiryReader> m_expiry;  // works while Live
+    std::unique_ptr<HistoryCheck> m_history; // uses m_watches
+    Call<ReadResult> m_probe;                // tells whether reads come through where watches do not
     QTimer m_retry;
-    QTimer m_fade;
+    std::unique_ptr<RecentChanges> m_recent;
     QElapsedTimer m_stale;
     QElapsedTimer m_heard;
     QElapsedTimer m_opened; // since the watches stand
@@ -250,8 +248,6 @@ private:
     std::optional<Error> m_lastError;
     Position m_position; // everything up to here is in the index
     std::pair<Position, Position> m_gap;
-    Position m_recentSince;
-    Position m_recentNext; // becomes m_recentSince at the next fade
     qint64 m_changesSeen = 0;
     Backoff m_backoff{100, 5'000}; // of m_retry
     int m_startedOver = 0;
@@ -259,23 +255,12 @@ private:
     bool m_isReturn = false; // the watches go on after a loss, not after a listing
     bool m_bridging = false; // listing again because history was compacted
     bool m_partlyCompared = false;
-    bool m_isPolling = false;
 
-    std::unique_ptr<FeedLag> m_lag; // uses m_watches
-    qint64 m_listingTime = 0;       // milliseconds that the last listing took
-    double m_watchPace = 0;         // revisions a second that the overloaded watches delivered
-    QElapsedTimer m_polled;         // since the listing before the present one began
-    QDeadlineTimer m_trial;         // then the watches are tried again, whatever is written
-    Backoff m_trials{60'000, 600'000};
-    bool m_isOverloaded = false;
-
-    IndexCache *m_cache = nullptr;
-    KeySample m_sample;    // of the keys from the cache, until the store has confirmed it
-    Slicer m_telling;      // the listeners of the index hear of the keys from the cache
-    QTimer m_quiet;        // since the last change while catching up
-    Position m_caughtUpAt; // the position of the store when the cached keys were checked
-    bool m_awaitsCache = false;
-    bool m_isFromCache = false;
+    std::unique_ptr<FeedLag> m_lag;         // uses m_watches
+    qint64 m_listingTime = 0;               // milliseconds that the last listing took
+    Backoff m_trials{60'000, 600'000};      // how long an overloaded feed polls before it tries the watches
+    std::unique_ptr<FeedPolling> m_polling; // null unless the feed polls
+    std::unique_ptr<CachedStart> m_cachedStart; // null without useCache()
 };
 
 } // namespace etcdscope
