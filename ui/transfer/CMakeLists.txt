@@ -16,7 +16,6 @@ etcdscope_module(
   dropdown.h
   exportpage.cpp
   exportpage.h
-  exportpagefolder.cpp
   folderplanview.cpp
   folderplanview.h
   ignoreform.cpp

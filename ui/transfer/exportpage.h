@@ -54,7 +54,7 @@ private:
     [[nodiscard]] qint64 expectedKeys() const;
     void refresh();
 
-    // exportpagefolder.cpp
+    // The export into a folder of files.
     void compareFolder(const QString &path);
     void runFolder(FolderExport::Step step);
     void finishFolder(const FolderExport &run, FolderExport::Step step);
