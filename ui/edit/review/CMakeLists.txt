@@ -5,7 +5,6 @@ etcdscope_module(
   changesetsheet.h
   comparepage.cpp
   comparepage.h
-  comparepagetaking.cpp
   conflictrows.cpp
   conflictrows.h
   differencemodel.cpp

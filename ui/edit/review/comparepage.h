@@ -93,7 +93,7 @@ private:
     void read(Side &side);
     void compare();
 
-    // Taking changes across, in comparepagetaking.cpp.
+    // Taking changes across.
     [[nodiscard]] QWidget *buildFooter();
     void findChanges();
     void goToChange(qsizetype change);
