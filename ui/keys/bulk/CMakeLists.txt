@@ -18,7 +18,6 @@ etcdscope_module(
   replace/replacemodel.h
   replace/replacepage.cpp
   replace/replacepage.h
-  replace/replacepagelayout.cpp
   USES
   core/base
   core/values/content
