@@ -406,7 +406,7 @@ bool FileOpener::openFileInTab(SessionView &view) const
     if (auto *const watch = qobject_cast<WatchWorkspace *>(workspace)) {
         watch->replay(m_file.path, 0);
     } else {
-        const TransferRequest request{.kind = TransferRequest::Kind::Import, .file = m_file.path};
+        const ImportRequest request{.file = m_file.path};
         workspace->showItem(ToTransfer{std::make_shared<TransferRequest>(request)});
     }
     return true;

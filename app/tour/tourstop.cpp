@@ -138,8 +138,8 @@ TourStop transferStop(const QString &folder)
             };
             if (QFile sheet(path);
                 sheet.open(QIODevice::WriteOnly) && sheet.write(sampleSheet) > 0 && sheet.flush())
-                present({.kind = TransferRequest::Kind::Import, .file = path});
-            present({.keys = &link.keys(), .prefix = "/config/"});
+                present(ImportRequest{.file = path});
+            present(ExportRequest{{.keys = &link.keys(), .prefix = "/config/"}});
         };
     return {.workspace = "transfer",
             .keys = {{"/staging/features/answer", "42"},

@@ -4,6 +4,7 @@
 #include "core/keys/query/language/querytext.h"
 #include "core/store/api.h"
 #include "core/store/keyrange.h"
+#include "core/store/keyranges.h"
 
 #include <QByteArray>
 #include <QList>
@@ -13,6 +14,7 @@
 
 namespace etcdscope {
 
+class CopiedKeys;
 struct TransferRequest;
 
 // Each struct below is a navigation target. Its `page` is the WorkspaceSpec::id of the page that shows it.
@@ -71,7 +73,8 @@ struct ToFolderHistory
 struct ToOriginals
 {
     static constexpr const char *page = "keys";
-    std::shared_ptr<const TransferRequest> request = {};
+    KeyRanges ranges = {}; ///< the source of the copy
+    std::shared_ptr<const CopiedKeys> copied = {};
     Api api = Api::V3;
 };
 

@@ -175,21 +175,37 @@ void CopyPage::present(const TransferRequest &request, const KeySpace &to)
         return;
     message().dismiss();
     m_prefersDestination = m_awaitsSnapshot = false;
-    if (request.kind == TransferRequest::Kind::Restore)
-        presentRestore(request);
-    else
-        m_source->present(request);
-    m_destination->choose(&to, request.pastedAs.value_or(request.prefix));
-    if (!request.file.isEmpty())
-        m_source->setFile(request.file);
+    const auto *const paste = std::get_if<PasteRequest>(&request);
+    if (paste)
+        presentCopy(paste->source, to, paste->newPrefix);
+    else if (const auto *const copy = std::get_if<CopyHereRequest>(&request))
+        presentCopy(copy->source, to, copy->source.prefix);
+    else if (const auto *const toImport = std::get_if<ImportRequest>(&request))
+        presentImport(*toImport, to);
+    else if (const auto *const restore = std::get_if<RestoreKeysRequest>(&request))
+        presentRestore(restore->source, to);
+    m_isPaste = paste != nullptr;
+    m_isMove = paste && paste->isMove;
+    if (paste)
+        preview();
+}
+
+void CopyPage::presentCopy(const TransferSource &source, const KeySpace &to, const QByteArray &newPrefix)
+{
+    m_source->present(source);
+    m_destination->choose(&to, newPrefix);
     if (m_source->keys() && !m_source->keys()->store().features().changes) // restoring is to overwrite
         m_existing->setCurrentIndex(int(CopyChoices::Existing::OverwriteUnchanged));
+}
+
+void CopyPage::presentImport(const ImportRequest &request, const KeySpace &to)
+{
+    m_source->present({.prefix = request.prefix, .selection = request.selection});
+    m_destination->choose(&to, request.prefix);
+    if (!request.file.isEmpty())
+        m_source->setFile(request.file);
     if (!request.pastedText.isEmpty())
         importText(request.pastedText);
-    m_isPaste = request.pastedAs.has_value();
-    m_isMove = request.isMove;
-    if (m_isPaste)
-        preview();
 }
 
 void CopyPage::askForWhatIsMissing()

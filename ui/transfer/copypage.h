@@ -20,7 +20,9 @@ class NoteLine;
 class ProblemList;
 class Session;
 class Sheet;
+struct ImportRequest;
 struct TransferRequest;
+struct TransferSource;
 
 /// Imports a file, a folder or pasted text, or copies keys of any open session, into this session: preview,
 /// then staging or writing, and a comparison afterwards. It has one copy at a time, and lives as long as its
@@ -60,6 +62,8 @@ private:
     [[nodiscard]] QString effect() const;
     [[nodiscard]] QString warnings() const;
     [[nodiscard]] bool hasResult() const;
+    void presentCopy(const TransferSource &source, const KeySpace &to, const QByteArray &newPrefix);
+    void presentImport(const ImportRequest &request, const KeySpace &to);
     void noteChangedSides();
     void previewIfReady();
     void preview();
@@ -101,7 +105,7 @@ private:
     [[nodiscard]] KeySpace *sourceOf(const CopyJob &job) const;
 
     // copypagerestore.cpp
-    void presentRestore(const TransferRequest &request);
+    void presentRestore(const TransferSource &wanted, const KeySpace &to);
     void askForSnapshot();
     void takeOpenedSnapshot();
     [[nodiscard]] bool hasQueryForSnapshot() const;

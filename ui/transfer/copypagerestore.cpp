@@ -35,23 +35,24 @@ KeySpace *lastOpenedSnapshot(const OpenPlaces &places)
 
 } // namespace
 
-void CopyPage::presentRestore(const TransferRequest &request)
+void CopyPage::presentRestore(const TransferSource &wanted, const KeySpace &to)
 {
     KeySpace *const snapshot = lastOpenedSnapshot(m_places);
     // Selected keys are restored by name. Their old values in the snapshot may not match the query.
-    const bool isSelected = !request.selection.isEmpty();
-    m_source->restore(snapshot, request.prefix,
-                      {.ranges = isSelected ? request.selection : KeyRanges(KeyRange::prefix(request.prefix)),
-                       .query = isSelected ? QueryText() : request.query});
+    const bool isSelected = !wanted.selection.isEmpty();
+    m_source->restore(snapshot, wanted.prefix,
+                      {.ranges = isSelected ? wanted.selection : KeyRanges(KeyRange::prefix(wanted.prefix)),
+                       .query = isSelected ? QueryText() : wanted.query});
     m_existing->setCurrentIndex(int(CopyChoices::Existing::OverwriteUnchanged));
     m_prefersDestination = true; // apply the query to the cluster, where the user found the results
     m_awaitsSnapshot = !snapshot;
     refresh();
-    if (snapshot)
-        return;
-    message().showMessage(Severity::Note, tr("Open the snapshot to restore these keys from."));
-    connect(message().addButton(tr("Open Snapshot…"), QStringLiteral("copyOpenSnapshot")),
-            &QPushButton::clicked, this, &CopyPage::askForSnapshot);
+    if (!snapshot) {
+        message().showMessage(Severity::Note, tr("Open the snapshot to restore these keys from."));
+        connect(message().addButton(tr("Open Snapshot…"), QStringLiteral("copyOpenSnapshot")),
+                &QPushButton::clicked, this, &CopyPage::askForSnapshot);
+    }
+    m_destination->choose(&to, wanted.prefix);
 }
 
 void CopyPage::askForSnapshot()
@@ -73,11 +74,9 @@ void CopyPage::takeOpenedSnapshot()
         return;
     const SourceChoice chosen = m_source->choice();
     const bool isWhole = chosen.ranges == KeyRanges(KeyRange::prefix(m_source->prefix()));
-    const TransferRequest request{.kind = TransferRequest::Kind::Restore,
-                                  .keys = m_destination->keys(),
-                                  .prefix = m_source->prefix(),
-                                  .selection = isWhole ? KeyRanges() : chosen.ranges,
-                                  .query = chosen.query};
+    const RestoreKeysRequest request{{.prefix = m_source->prefix(),
+                                      .selection = isWhole ? KeyRanges() : chosen.ranges,
+                                      .query = chosen.query}};
     OpenPlaces::lead(*m_destination->place(), ToTransfer{std::make_shared<TransferRequest>(request)});
 }
 

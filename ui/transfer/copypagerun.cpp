@@ -9,7 +9,6 @@
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/workspace/transferrequest.h"
 #include "ui/workspace/undobutton.h"
 #include "ui/workspace/writetarget.h"
 
@@ -152,13 +151,10 @@ void CopyPage::offerToDeleteOriginals(const CopyRun &run)
                     copy && copy->takenBack > 0)
                     copied->clear();
             });
-    const auto request =
-        std::make_shared<TransferRequest>(TransferRequest{.kind = TransferRequest::Kind::DeleteOriginals,
-                                                          .selection = run.job().source.ranges,
-                                                          .copied = run.copied()});
-    const auto askInSource = [this, request, source = QPointer<KeySpace>(m_source->keys())] {
+    const ToOriginals originals{run.job().source.ranges, run.copied()};
+    const auto askInSource = [this, originals, source = QPointer<KeySpace>(m_source->keys())] {
         if (const std::optional<Place> place = m_places.find(source))
-            OpenPlaces::lead(*place, ToOriginals{request});
+            OpenPlaces::lead(*place, originals);
         else
             message().showMessage(
                 Severity::Warning,

@@ -167,13 +167,13 @@ void DifferencesPage::showNothing(const QString &title, const QString &explanati
     m_model->setComparison({});
 }
 
-void DifferencesPage::present(const TransferRequest &request)
+void DifferencesPage::present(const TransferSource &request)
 {
     const QList<Place> &all = m_places.all();
     const Workspace *const own = m_places.find(request.keys)->workspace;
     const auto other =
         std::ranges::find_if(all, [own](const Place &place) { return place.workspace != own; });
-    TransferRequest left = request;
+    TransferSource left = request;
     if (request.query.isEmpty()) // "Compare Folder With…" also comes with a key of that folder
         left.selection = {};
     else if (!request.selection.isEmpty()) // these keys are meant, whatever their values are by now

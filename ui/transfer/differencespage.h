@@ -16,7 +16,7 @@ namespace etcdscope {
 class ComparePage;
 class IgnoreForm;
 class NoteLine;
-struct TransferRequest;
+struct TransferSource;
 
 /// Compares the keys below two prefixes, of one cluster or of two, and stages the checked ones in the target.
 /// One side may be a folder of files, which is never changed. With a query, it compares the keys that match
@@ -34,7 +34,7 @@ public:
 
     /// The source is that of the request. The target is another connection, if one is open.
     /// Selected results of a query are compared by their names. Without a query, the whole prefix is meant.
-    void present(const TransferRequest &request);
+    void present(const TransferSource &request);
     /// Compares at once if only one other place is open, and otherwise opens the form of the target.
     void compareOrChooseTarget();
     [[nodiscard]] const PlaceForm &source() const override

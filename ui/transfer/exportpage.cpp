@@ -187,7 +187,7 @@ ExportPage::ExportPage(OpenTabs &openTabs, OpenPlaces &places, Session &session,
     refresh();
 }
 
-void ExportPage::present(const TransferRequest &request)
+void ExportPage::present(const TransferSource &request)
 {
     if (isWorking())
         return;

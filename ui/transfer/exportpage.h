@@ -33,7 +33,7 @@ public:
     ExportPage(OpenTabs &openTabs, OpenPlaces &places, Session &session, QWidget *parent);
 
     /// Does nothing while an export runs.
-    void present(const TransferRequest &request);
+    void present(const TransferSource &request);
 
 protected:
     void showEvent(QShowEvent *event) override;

@@ -230,10 +230,10 @@ void PlaceForm::choose(const KeySpace *keys, const QByteArray &prefix)
     restore(keys, prefix, {});
 }
 
-void PlaceForm::present(const TransferRequest &request)
+void PlaceForm::present(const TransferSource &source)
 {
-    restore(request.kind == TransferRequest::Kind::Import ? nullptr : request.keys, request.prefix,
-            {.ranges = request.selection, .at = {request.revision}, .query = request.query});
+    restore(source.keys, source.prefix,
+            {.ranges = source.selection, .at = {source.revision}, .query = source.query});
 }
 
 void PlaceForm::setFile(const QString &path)

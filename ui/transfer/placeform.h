@@ -25,7 +25,7 @@ class QueryRows;
 class Session;
 class SkippedFileList;
 class Survey;
-struct TransferRequest;
+struct TransferSource;
 
 /// The fields for one side of a transfer: a key space, a file or a folder, a prefix, and a revision where
 /// that can be had. Only fields that apply are shown.
@@ -57,7 +57,7 @@ public:
     void choose(const KeySpace *keys, const QByteArray &prefix);
     /// Shows the source of a request. Keys outside of its selection are left out, until the user changes the
     /// key space or the prefix.
-    void present(const TransferRequest &request);
+    void present(const TransferSource &source);
     /// Enters the path, as if the user had chosen it. Only for a form that offers files and folders.
     void setFile(const QString &path);
     /// Opens the dialog for choosing a file. Only for a form that offers files.

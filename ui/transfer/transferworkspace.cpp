@@ -164,10 +164,10 @@ void TransferWorkspace::focusFirst()
 bool TransferWorkspace::actUnseen(const Destination &destination)
 {
     const auto *const to = std::get_if<ToTransfer>(&destination);
-    if (!to || to->request->kind != TransferRequest::Kind::CopyTo)
+    const auto *const asked = to ? std::get_if<CopyToRequest>(to->request.get()) : nullptr;
+    if (!asked)
         return false;
-    TransferRequest request = *to->request;
-    request.kind = TransferRequest::Kind::CopyHere;
+    const CopyHereRequest request{asked->source};
     const auto copyTo =
         [this, here = ToTransfer{std::make_shared<TransferRequest>(request)}](const KeySpace *keys) {
             if (const std::optional<Place> place = m_places->find(keys))
@@ -195,30 +195,30 @@ bool TransferWorkspace::actUnseen(const Destination &destination)
 
 void TransferWorkspace::showItem(const Destination &destination)
 {
-    using Kind = TransferRequest::Kind;
     const auto *const to = std::get_if<ToTransfer>(&destination);
     if (!to)
         return;
     const TransferRequest &request = *to->request;
-    QWidget *const page = turnTo(request.kind == Kind::Export             ? Export
-                                 : request.kind == Kind::Compare          ? Differences
-                                 : request.kind == Kind::RestoreNamespace ? Namespace
-                                                                          : Copy);
-    if (page == m_export)
-        m_export->present(request);
-    else if (page == m_differences)
-        m_differences->present(request);
-    else if (page == m_namespace)
-        m_namespace->showRequest(request);
-    else
-        m_copy->present(request, (m_tab.session.firstLink()->api() == to->api ? m_tab.session.firstLink()
-                                                                              : m_tab.session.links().back())
-                                     ->keys());
-    focusFirst();
-    if (page == m_differences)
+    if (const auto *const toExport = std::get_if<ExportRequest>(&request)) {
+        turnTo(Export);
+        m_export->present(toExport->source);
+        focusFirst();
+    } else if (const auto *const toCompare = std::get_if<CompareRequest>(&request)) {
+        turnTo(Differences);
+        m_differences->present(toCompare->source);
+        focusFirst();
         m_differences->compareOrChooseTarget();
-    else if (page == m_copy)
+    } else if (const auto *const toRestore = std::get_if<RestoreNamespaceRequest>(&request)) {
+        turnTo(Namespace);
+        m_namespace->showRequest(*toRestore);
+        focusFirst();
+    } else {
+        turnTo(Copy);
+        Link *const first = m_tab.session.firstLink();
+        m_copy->present(request, (first->api() == to->api ? first : m_tab.session.links().back())->keys());
+        focusFirst();
         m_copy->askForWhatIsMissing();
+    }
 }
 
 qint64 TransferWorkspace::badge() const

@@ -7,46 +7,87 @@
 
 #include <QString>
 
-#include <memory>
-#include <optional>
+#include <variant>
 
 namespace etcdscope {
 
-class CopiedKeys;
 class KeySpace;
 
 /// Marks keys on the clipboard or in a drag.
 inline constexpr QLatin1String keysMimeType("application/x-etcdscope-keys");
 
-/// Keys that the user wants to export, copy or compare; see ToTransfer.
-struct TransferRequest
+/// The keys that a transfer reads.
+struct TransferSource
 {
-    enum class Kind {
-        Export,
-        Import,   ///< from a file into `keys`
-        CopyTo,   ///< the user has still to say into which key space
-        CopyHere, ///< into the key space of ToTransfer::api
-        Compare,
-        Restore,          ///< into `keys`, from a snapshot that the user has still to choose
-        RestoreNamespace, ///< as manifests; `prefix` is any key or folder of it, or of none
-        DeleteOriginals,  ///< for the Keys workspace: the second half of a move
-    };
-
-    Kind kind = Kind::Export;
     const KeySpace *keys = nullptr; ///< only to tell it from the others that are open
     QByteArray prefix = {};
     KeyRanges selection = {}; ///< empty = all keys with the prefix
-    QueryText query = {};     ///< only the keys of the source that match; empty = all
-    QString file = {};        ///< for Import; empty = the user has still to choose it
-    qint64 revision = 0;      ///< of the source; 0 = the newest
-    std::optional<QByteArray> pastedAs =
-        {};              ///< for CopyHere: replaces `prefix`, and the preview starts at once
-    bool isMove = false; ///< with `pastedAs`: DeleteOriginals follows the copy
-    std::shared_ptr<const CopiedKeys> copied = {}; ///< for DeleteOriginals
-    /// For RestoreNamespace: go back from `revision` to before the deletion of the namespace began.
-    bool isBeforeDeletion = false;
-    /// For Import: text that takes the place of `file`. The names of settings are put below `prefix`.
+    QueryText query = {};     ///< only the keys that match; empty = all
+    qint64 revision = 0;      ///< 0 = the newest
+};
+
+struct ExportRequest
+{
+    TransferSource source = {};
+};
+
+struct CompareRequest
+{
+    TransferSource source = {};
+};
+
+/// Asks the user for a key space, and continues there as a CopyHereRequest.
+struct CopyToRequest
+{
+    TransferSource source = {};
+};
+
+/// Copies into the key space of ToTransfer::api.
+struct CopyHereRequest
+{
+    TransferSource source = {};
+};
+
+/// A copy into the key space of ToTransfer::api, whose preview starts at once.
+struct PasteRequest
+{
+    TransferSource source = {};
+    QByteArray newPrefix = {}; ///< replaces the prefix of the source
+    bool isMove = false;       ///< ToOriginals follows the copy
+};
+
+/// Imports a file, a folder or text into the key space of ToTransfer::api.
+struct ImportRequest
+{
+    QByteArray prefix = {};
+    KeyRanges selection = {}; ///< the keys that were selected; with any, no source is chosen in advance
+    QString file = {};        ///< empty = the user has still to choose it
+    /// Takes the place of `file`. The names of settings are put below `prefix`.
     QByteArray pastedText = {};
+};
+
+/// Restores keys of the key space of ToTransfer::api from a snapshot, which the user may still have to open.
+struct RestoreKeysRequest
+{
+    TransferSource source = {}; ///< the snapshot takes the place of its key space and its revision
+};
+
+/// Restores a Kubernetes namespace as manifests.
+struct RestoreNamespaceRequest
+{
+    QByteArray key = {}; ///< any key or folder of the namespace, or of none
+    qint64 revision = 0; ///< 0 = the newest
+    /// Goes back from `revision` to before the deletion of the namespace began.
+    bool isBeforeDeletion = false;
+};
+
+/// What the user wants from the Transfer page; see ToTransfer. It is a struct, so that it can be declared
+/// forward.
+struct TransferRequest
+    : std::variant<ExportRequest, CompareRequest, CopyToRequest, CopyHereRequest, PasteRequest, ImportRequest,
+                   RestoreKeysRequest, RestoreNamespaceRequest>
+{
+    using variant::variant;
 };
 
 } // namespace etcdscope

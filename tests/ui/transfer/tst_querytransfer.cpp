@@ -40,14 +40,15 @@ class TestQueryTransfer : public QObject, TransferFixture
     }
 
     /// As the results in Keys do.
-    void request(TransferRequest::Kind kind, const QueryText &query, const QByteArrayList &selected = {},
+    template<class Request>
+    void request(const QueryText &query, const QByteArrayList &selected = {},
                  const QByteArray &prefix = {}) const
     {
         std::vector<KeyRange> ranges;
         for (const QByteArray &key : selected)
             ranges.push_back(KeyRange::single(key));
-        const TransferRequest asked{
-            .kind = kind, .keys = &keys(), .prefix = prefix, .selection = KeyRanges(ranges), .query = query};
+        const Request asked{
+            {.keys = &keys(), .prefix = prefix, .selection = KeyRanges(ranges), .query = query}};
         Workspace::lead(w->view->workspace("transfer"), ToTransfer{std::make_shared<TransferRequest>(asked)});
     }
 
@@ -101,7 +102,7 @@ private slots:
         QVERIFY(w->type("exportQuery", "@size > big") && w->says("exportStatus", "Correct the query"));
         QVERIFY(!w->part("exportStart")->isEnabled());
 
-        request(TransferRequest::Kind::Export, {{u"up"_s}, true});
+        request<ExportRequest>({{u"up"_s}, true});
         QVERIFY(w->says("exportQueryOptions", "Names and values") && w->says("exportCount", "3 key(s) will"));
         QVERIFY(w->click("exportQueryOptionsLink") && w->says("exportCount", "1 key(s) will"));
         QCOMPARE(exportedKeys(), "/b/up");
@@ -113,7 +114,7 @@ private slots:
         for (const char *key : {"/s/1", "/s/2", "/s/3", "/s/4", "/s/5", "/s/6", "/s/7"})
             server->etcdctl({"put", key, "k8s:enc:aescbc:v1:key1:0123456789abcdef"});
         openTransfer();
-        request(TransferRequest::Kind::Export, {{u"state = up"_s}});
+        request<ExportRequest>({{u"state = up"_s}});
         QVERIFY(w->says("exportCount", "1 key(s) will"));
         auto *const field = w->part<QLineEdit>("exportQuery");
         QTest::keyClick(field, Qt::Key_Return);
@@ -128,7 +129,7 @@ private slots:
         QVERIFY(w->says("exportMessage",
                         "7 key(s) that the query could not check: /s/1, /s/2, /s/3, /s/4, /s/5 and 2 more."));
 
-        request(TransferRequest::Kind::Compare, {{u"state = up"_s}});
+        request<CompareRequest>({{u"state = up"_s}});
         QVERIFY(w->says("leftQueryLine", "Interpreted"));
         QTest::keyClick(w->part("leftQuery"), Qt::Key_Escape);
         QCOMPARE(w->part<QLineEdit>("leftQuery")->text(), u"state = up"_s);
@@ -161,7 +162,7 @@ private slots:
         openTransfer(); // a new window, because the watch of the first may still be getting the values
         ETCDSCOPE_SOON(keys().index().keyCount() == 3'000 && keys().feed().isComplete());
         const qint64 before = relay->bytesToClient();
-        request(TransferRequest::Kind::Export, {{u"@key matches \"/(100[02]|3999)$\""_s}});
+        request<ExportRequest>({{u"@key matches \"/(100[02]|3999)$\""_s}});
         QCOMPARE(exportedKeys(), "/many/1000 /many/1002 /many/3999");
         QVERIFY(relay->bytesToClient() - before < 1'000'000); // the values have 6 MB
         QVERIFY(bytesOf("out").contains(contentsOf(*server).at("/many/3999")));
@@ -215,14 +216,13 @@ private slots:
                 w->says("exportMessage", "Exported 5"));
         openOther();
         const auto compares = [this] { return w->click("differencesStart") && w->compares("1 1 1 1"); };
-        request(TransferRequest::Kind::Compare, {{u"state = up"_s}},
-                {"/a/changed", "/a/gone", "/a/only", "/a/same"}, "/a/");
+        request<CompareRequest>({{u"state = up"_s}}, {"/a/changed", "/a/gone", "/a/only", "/a/same"}, "/a/");
         QVERIFY(w->says("leftNote", "selected or filtered") && w->type("rightPrefix", "/b/") && compares());
         QVERIFY(w->choose("rightPlace", "Folder") && w->type("rightFolder", QFile::encodeName(path("git"))) &&
                 compares());
         QVERIFY(w->click("leftNoteLink") && w->click("differencesStart") && w->compares("2 2 2 1"));
 
-        request(TransferRequest::Kind::Compare, {{u"state = up"_s}}, {"/a/same"}, "/a/");
+        request<CompareRequest>({{u"state = up"_s}}, {"/a/same"}, "/a/");
         QVERIFY(w->type("rightPrefix", "/b/") && w->click("differencesStart") &&
                 w->says("differencesEmpty", "The selected keys are the same"));
     }
@@ -282,7 +282,7 @@ private slots:
         ctl("del /a/deleted");
         openTransfer();
         SessionView *const live = w->view;
-        request(TransferRequest::Kind::Restore, {{u"state = up"_s}});
+        request<RestoreKeysRequest>({{u"state = up"_s}});
         QVERIFY(w->says("copyMessage", "Open the snapshot") && w->click("copyOpenSnapshot"));
         const QSignalSpy asked(live, &SessionView::snapshotRequested);
         auto *const dialog = live->findChildren<QFileDialog *>().last();
@@ -298,7 +298,7 @@ private slots:
         QCOMPARE(statesOf(*server, "/a/"), "broken=up deleted=up other=on spoiled=off");
 
         putStates(*server, "/a/new=down /a/spoiled=down /a/young=down");
-        request(TransferRequest::Kind::Restore, {{u"state = down"_s}});
+        request<RestoreKeysRequest>({{u"state = down"_s}});
         QVERIFY(w->says("copyQuerySide", "applied to this cluster") && w->click("copyPreview") &&
                 w->says("copyWarning",
                         "2 matching key(s) are not in the snapshot and will be kept: /a/new, /a/young."));
@@ -309,11 +309,11 @@ private slots:
         QVERIFY(w->says("copyEmpty", "Nothing to copy") && w->click("copyQuerySideLink") &&
                 w->says("copyEmpty", "No key of the snapshot matches"));
 
-        request(TransferRequest::Kind::Restore, {{u"not state = on"_s}});
+        request<RestoreKeysRequest>({{u"not state = on"_s}});
         QVERIFY(w->click("copyPreview") && w->counts("copySame", "3"));
         QVERIFY(w->says("copyEmpty", "The other keys are the same") &&
                 !w->says("copyEmpty", "No differences"));
-        request(TransferRequest::Kind::Restore, {{u"not state = on"_s}}, {"/a/new", "/a/spoiled"});
+        request<RestoreKeysRequest>({{u"not state = on"_s}}, {"/a/new", "/a/spoiled"});
         QVERIFY(w->click("copyPreview") &&
                 w->says("copyWarning", "1 selected key(s) are not in the source and will be kept: /a/new."));
         QVERIFY(w->says("copyEmpty", "Nothing to copy"));
@@ -335,7 +335,7 @@ private slots:
         QVERIFY(setStates("up", "down"));
         settings.api = Profile::ApiChoice::V2;
         openTransfer();
-        request(TransferRequest::Kind::Export, {{u"state = up"_s}});
+        request<ExportRequest>({{u"state = up"_s}});
         QVERIFY(w->says("exportAbout", "Empty directories are skipped"));
         openOther();
         QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") &&

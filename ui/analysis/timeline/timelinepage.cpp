@@ -365,11 +365,8 @@ void TimelinePage::openSelection()
     const TimelineEvent *const event = m_list->selected();
     if (!event || event->kind != TimelineEvent::Kind::NamespaceDeleted)
         return showKeysAt(m_revision);
-    const TransferRequest request{.kind = TransferRequest::Kind::RestoreNamespace,
-                                  .keys = &m_session->firstLink()->keys(),
-                                  .prefix = event->key,
-                                  .revision = m_revision,
-                                  .isBeforeDeletion = true};
+    const RestoreNamespaceRequest request{
+        .key = event->key, .revision = m_revision, .isBeforeDeletion = true};
     Workspace::lead(this, ToTransfer{std::make_shared<TransferRequest>(request)});
 }
 

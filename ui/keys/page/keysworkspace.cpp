@@ -156,7 +156,7 @@ void KeysWorkspace::showItem(const Destination &destination)
     else if (const auto *const results = std::get_if<ToResults>(&destination))
         openApi(results->api).showQuery(results->query);
     else if (const auto *const originals = std::get_if<ToOriginals>(&destination))
-        KeyPaste::showDeleteOriginals(openApi(originals->api).navigator(), *originals->request);
+        KeyPaste::showDeleteOriginals(openApi(originals->api).navigator(), *originals);
     else if (const auto *const folder = std::get_if<ToFolder>(&destination))
         folder->prefix.isEmpty() ? showKey({.api = folder->api})
                                  : openApi(folder->api).navigator().openTyped(folder->prefix, false);
@@ -331,10 +331,9 @@ void KeysWorkspace::offerNamespaces()
 
 void KeysWorkspace::restoreNamespace()
 {
-    TransferRequest request{TransferRequest::Kind::RestoreNamespace, &openView().keys(),
-                            openView().currentTarget().bytes};
+    RestoreNamespaceRequest request{openView().currentTarget().bytes};
     if (m_past) {
-        request.prefix = m_past->place().key.isEmpty() ? m_past->folder() : m_past->place().key;
+        request.key = m_past->place().key.isEmpty() ? m_past->folder() : m_past->place().key;
         request.revision = m_past->revision();
     }
     emit itemRequested(ToTransfer{std::make_shared<TransferRequest>(request)});

@@ -354,8 +354,7 @@ bool TablePanel::exportMatches()
         return refuse(why);
     if (query.kind() == Query::Kind::Empty) // only blanks
         return false;
-    const auto request = std::make_shared<TransferRequest>(
-        TransferRequest{TransferRequest::Kind::Export, &m_keys, m_table.scope().prefix});
+    TransferSource source{&m_keys, m_table.scope().prefix};
     if (m_table.isComplete() && contents.shown.size() <= maxSingleKeys) {
         std::vector<KeyRange> ranges;
         for (const int index : contents.shown) {
@@ -363,18 +362,19 @@ bool TablePanel::exportMatches()
             ranges.push_back(row.isFolder() ? KeyRange::prefix(row.entry.key)
                                             : KeyRange::single(row.entry.key));
         }
-        request->selection = KeyRanges(std::move(ranges));
+        source.selection = KeyRanges(std::move(ranges));
     } else if (query.kind() == Query::Kind::Condition &&
                (m_table.scope().isDeep || !mayHaveSubfolders(m_keys, m_table.scope().prefix))) {
-        request->query = query.text();
+        source.query = query.text();
     } else {
         return refuse(tr("The table is not fully loaded, or more than %1 rows match. Load all rows, or enter "
                          "a query on the Transfer page, which also searches subfolders.")
                           .arg(formatNumber(qint64(maxSingleKeys))));
     }
-    if (request->selection.isEmpty() && request->query.isEmpty())
+    if (source.selection.isEmpty() && source.query.isEmpty())
         return refuse(tr("No matching rows."));
-    Workspace::lead(this, ToTransfer{request, m_keys.store().api()});
+    Workspace::lead(
+        this, ToTransfer{std::make_shared<TransferRequest>(ExportRequest{source}), m_keys.store().api()});
     return true;
 }
 

@@ -146,7 +146,7 @@ void NamespacePage::updateLayout()
         focus->setFocus(Qt::OtherFocusReason);
 }
 
-void NamespacePage::showRequest(const TransferRequest &request)
+void NamespacePage::showRequest(const RestoreNamespaceRequest &request)
 {
     m_request = request;
     applyPrefixes();
@@ -158,13 +158,14 @@ void NamespacePage::applyPrefixes()
     m_choice->setClusters(clusters);
     if (clusters.isEmpty() || (!m_request && clusters.contains(m_reader->prefixes())))
         return showReaderState();
-    const TransferRequest request = std::exchange(m_request, std::nullopt).value_or(TransferRequest());
+    const RestoreNamespaceRequest request =
+        std::exchange(m_request, std::nullopt).value_or(RestoreNamespaceRequest());
     const auto asked = std::ranges::find_if(clusters, [&request](const QByteArrayList &prefixes) {
         return std::ranges::any_of(prefixes,
-                                   [&](const QByteArray &one) { return request.prefix.startsWith(one); });
+                                   [&](const QByteArray &one) { return request.key.startsWith(one); });
     });
     const QByteArrayList &prefixes = asked == clusters.end() ? clusters.first() : *asked;
-    m_reader->start(prefixes, request.revision, namespaceOfKey(prefixes, request.prefix),
+    m_reader->start(prefixes, request.revision, namespaceOfKey(prefixes, request.key),
                     request.isBeforeDeletion);
 }
 
@@ -341,10 +342,8 @@ void NamespacePage::continueInSnapshotTab()
     Preferences &theirs = place.keys->preferences();
     if (m_encryptionKeys && !file.isEmpty() && theirs.encryptionFile().path.isEmpty())
         theirs.chooseEncryptionFile(file);
-    const TransferRequest request{.kind = TransferRequest::Kind::RestoreNamespace,
-                                  .keys = place.keys,
-                                  .prefix = m_reader->prefixes().value(0) + namespaceObjectFolder +
-                                            m_reader->name()};
+    const RestoreNamespaceRequest request{.key = m_reader->prefixes().value(0) + namespaceObjectFolder +
+                                                 m_reader->name()};
     OpenPlaces::lead(place, ToTransfer{std::make_shared<TransferRequest>(request)});
 }
 

@@ -45,8 +45,8 @@ public:
                   FrameRow &head, QWidget *parent);
     ~NamespacePage() override;
 
-    /// Shows the namespace that `request.prefix` belongs to, at `request.revision`.
-    void showRequest(const TransferRequest &request);
+    /// Shows the namespace that `request.key` belongs to, at `request.revision`.
+    void showRequest(const RestoreNamespaceRequest &request);
 
 signals:
     void snapshotRequested(const QString &path);
@@ -94,7 +94,7 @@ private:
     ManifestSaveBar *m_saveBar;
 
     // Kept here until the Kubernetes prefixes are known, and then passed to m_reader.
-    std::optional<TransferRequest> m_request = TransferRequest();
+    std::optional<RestoreNamespaceRequest> m_request = RestoreNamespaceRequest();
     std::shared_ptr<const EncryptionKeys> m_encryptionKeys; // the keys that the plan was decrypted with
     NextStep m_nextStep = NextStep::None;
     bool m_awaitsSnapshot = false;

@@ -42,7 +42,8 @@ public:
     // The next five functions cancel any running read and start a new one.
 
     /// Discards all earlier results. `revision` 0 = the newest. If `name` is empty, the first of
-    /// lostNamespaces() that exists at that revision is chosen. See TransferRequest for `isBeforeDeletion`.
+    /// lostNamespaces() that exists at that revision is chosen. See RestoreNamespaceRequest for
+    /// `isBeforeDeletion`.
     void start(const QByteArrayList &prefixes, qint64 revision, const QByteArray &name,
                bool isBeforeDeletion = false);
     void refresh();

@@ -404,7 +404,7 @@ private slots:
         start({m_hurt});
         QVERIFY(click("session.otherKeys"));
         ETCDSCOPE_SOON(isLoaded(u"hurt.db (uncertain keys)"_s));
-        transfer({.kind = TransferRequest::Kind::Export, .keys = &keys()});
+        transfer(ExportRequest{{.keys = &keys()}});
         QVERIFY(part("exportSalvaged") && click("exportStart"));
         QCOMPARE(choose(path), u"keys-uncertain.jsonl"_s);
         ETCDSCOPE_SOON(m_run->said().contains(u"Exported") && m_run->said().contains(u"keys are uncertain"));
@@ -412,7 +412,7 @@ private slots:
 
         start({u"--endpoint"_s, m_server.url().toString()});
         ETCDSCOPE_SOON(view()->workspace("transfer"));
-        transfer({.kind = TransferRequest::Kind::Import, .file = path});
+        transfer(ImportRequest{.file = path});
         ETCDSCOPE_SOON(part("copyWarning") && shows("These keys are uncertain"));
     }
 
@@ -435,7 +435,7 @@ private slots:
         }
         QVERIFY(kept.exists() && QFile::exists(folder.filePath(u"42"_s)));
 
-        transfer({.kind = TransferRequest::Kind::Compare, .keys = &keys()});
+        transfer(CompareRequest{{.keys = &keys()}});
         QVERIFY(shows("may have existed there") && click("differencesStart"));
         ETCDSCOPE_SOON(part("differencesRows") && part("differencesStage"));
         const QAbstractItemModel &rows = *part<QAbstractItemView>("differencesRows")->model();
@@ -445,7 +445,7 @@ private slots:
         const KeySpace *const salvaged = &keys();
         m_run->window->bringToFront(cluster);
         QVERIFY(keys().stage().changes().isEmpty());
-        transfer({.kind = TransferRequest::Kind::CopyHere, .keys = salvaged});
+        transfer(CopyHereRequest{{.keys = salvaged}});
         QVERIFY(click("copyPreview"));
         ETCDSCOPE_SOON(part("copyWarning") && shows("This is incomplete"));
     }
@@ -480,7 +480,7 @@ private slots:
         view()->findChild<QAction *>(u"keys.saveFile"_s)->trigger();
         choose(m_member->path() + u"/value"_s);
         QVERIFY(m_run->said().contains(u"Nothing was saved at "_s + m_member->path() + u"/value"_s));
-        transfer({.kind = TransferRequest::Kind::Export, .keys = &keys()});
+        transfer(ExportRequest{{.keys = &keys()}});
         QVERIFY(click("exportStart"));
         choose(link + u"/keys.jsonl"_s);
         QVERIFY(m_run->said().contains(u"Nothing was saved at "_s + link) && !part("exportStop"));

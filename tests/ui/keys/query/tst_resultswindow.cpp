@@ -342,9 +342,11 @@ private slots:
         QVERIFY(w->trigger("view.keys") && w->trigger("keys.copyTo"));
         QVERIFY(w->trigger("view.keys") && w->click("resultMore") && w->pick("Compare…"));
         QCOMPARE(requests.size(), 3);
-        QCOMPARE(requests.last().kind, TransferRequest::Kind::Compare);
-        for (const TransferRequest &request : std::as_const(requests))
-            QVERIFY(request.query.pattern.text == u"team = red" && request.selection.isEmpty());
+        QVERIFY(std::holds_alternative<CompareRequest>(requests.last()));
+        for (const TransferSource &source :
+             {std::get<CopyToRequest>(requests[0]).source, std::get<CopyToRequest>(requests[1]).source,
+              std::get<CompareRequest>(requests[2]).source})
+            QVERIFY(source.query.pattern.text == u"team = red" && source.selection.isEmpty());
 
         QVERIFY(w->trigger("view.keys") && w->select("queryResults", "/svc/100"));
         w->view->session().setReadOnly(true);
@@ -362,7 +364,7 @@ private slots:
 
         QVERIFY(w->click("resultBack") && lineSays("0 key") && w->click("resultMore") &&
                 w->pick("Restore from Snapshot…"));
-        QCOMPARE(requests.last().kind, TransferRequest::Kind::Restore);
+        QVERIFY(std::holds_alternative<RestoreKeysRequest>(requests.last()));
     }
 
     void plainTextIsActedOnBeyondTheListedRows()

@@ -48,7 +48,7 @@ void SnapshotPage::tellOfV2(KeySpace &keys)
 {
     notice().setObjectName(QStringLiteral("snapshotV2"));
     const auto exportKeys = [this, &keys] {
-        const TransferRequest request{.kind = TransferRequest::Kind::Export, .keys = &keys};
+        const ExportRequest request{{.keys = &keys}};
         Workspace::lead(this, ToTransfer{std::make_shared<TransferRequest>(request), Api::V2});
     };
     const auto show = [this, exportKeys, &feed = keys.feed()] {

@@ -29,7 +29,6 @@ Destination resultDestination(ResultAction action, const ResultScope &scope, Key
     if (action == ResultAction::Watch)
         return ToWatch{
             .item = scope.prefix, .api = keys.store().api(), .isFolder = true, .query = watchedQuery(scope)};
-    using Kind = TransferRequest::Kind;
     // Compare and Restore also look for keys that are no results here, so Select All does not limit them.
     const bool takesResults = action == ResultAction::Export || action == ResultAction::CopyTo;
     std::vector<KeyRange> selected;
@@ -37,17 +36,15 @@ Destination resultDestination(ResultAction action, const ResultScope &scope, Key
         selected.push_back(KeyRange::single(key));
     if (revision == 0 && takesResults && keys.store().features().history)
         revision = scope.revision;
-    const auto request = std::make_shared<TransferRequest>();
-    request->kind = action == ResultAction::CopyTo    ? Kind::CopyTo
-                    : action == ResultAction::Compare ? Kind::Compare
-                    : action == ResultAction::Restore ? Kind::Restore
-                                                      : Kind::Export;
-    request->keys = &keys;
-    request->prefix = scope.prefix;
-    request->selection = KeyRanges(std::move(selected));
-    request->query = scope.query;
-    request->revision = revision;
-    return ToTransfer{request, keys.store().api()};
+    const TransferSource source{&keys, scope.prefix, KeyRanges(std::move(selected)), scope.query, revision};
+    TransferRequest request = ExportRequest{source};
+    if (action == ResultAction::CopyTo)
+        request = CopyToRequest{source};
+    else if (action == ResultAction::Compare)
+        request = CompareRequest{source};
+    else if (action == ResultAction::Restore)
+        request = RestoreKeysRequest{source};
+    return ToTransfer{std::make_shared<TransferRequest>(std::move(request)), keys.store().api()};
 }
 
 SelectedKeys searchedKeys(const ResultScope &scope, KeySpace &keys)

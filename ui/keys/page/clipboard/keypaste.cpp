@@ -76,12 +76,10 @@ void KeyPaste::preview() const
                                              to);
         return;
     }
-    const TransferRequest request{.kind = TransferRequest::Kind::CopyHere,
-                                  .keys = &m_source->keys(),
-                                  .prefix = from,
-                                  .selection = m_selection.ranges(),
-                                  .pastedAs = to,
-                                  .isMove = m_isMove};
+    const PasteRequest request{
+        .source = {.keys = &m_source->keys(), .prefix = from, .selection = m_selection.ranges()},
+        .newPrefix = to,
+        .isMove = m_isMove};
     Workspace::lead(&m_navigator.panel(),
                     ToTransfer{std::make_shared<TransferRequest>(request), m_navigator.keys().store().api()});
 }
@@ -92,7 +90,7 @@ bool KeyPaste::previewPastedText(const QByteArray &text, KeyNavigator &navigator
     if (!format)
         return false;
     KeySpace &keys = navigator.keys();
-    TransferRequest request{.kind = TransferRequest::Kind::Import, .keys = &keys, .pastedText = text};
+    ImportRequest request{.pastedText = text};
     if (format != ImportFormat::EtcdctlPuts)
         request.prefix =
             target.isKey() ? BulkPart::key(target.bytes, keys.index().separator()).parent : target.bytes;
@@ -102,11 +100,11 @@ bool KeyPaste::previewPastedText(const QByteArray &text, KeyNavigator &navigator
     return true;
 }
 
-void KeyPaste::showDeleteOriginals(KeyNavigator &source, const TransferRequest &request)
+void KeyPaste::showDeleteOriginals(KeyNavigator &source, const ToOriginals &request)
 {
     SelectedKeys originals;
     originals.copied = request.copied;
-    for (const KeyRange &range : request.selection.within(source.keys().feed().ranges()))
+    for (const KeyRange &range : request.ranges.within(source.keys().feed().ranges()))
         originals.parts.push_back({range, {}});
     source.turnToPanel().showDelete(originals);
 }

@@ -10,7 +10,7 @@ namespace etcdscope {
 
 class KeyMimeData;
 class KeyNavigator;
-struct TransferRequest;
+struct ToOriginals;
 
 /// One paste or drop. It computes the new names and opens a preview, but never writes. Within one v3 tree,
 /// the preview is the rename sheet. Otherwise it is the Transfer page, even between two tabs with the same
@@ -36,7 +36,7 @@ public:
     [[nodiscard]] static bool previewPastedText(const QByteArray &text, KeyNavigator &navigator,
                                                 const KeyTarget &target);
     /// Opens the delete confirmation for the source keys, after a move has copied them.
-    static void showDeleteOriginals(KeyNavigator &source, const TransferRequest &request);
+    static void showDeleteOriginals(KeyNavigator &source, const ToOriginals &request);
 
 private:
     [[nodiscard]] bool staysInPlace() const;

@@ -11,41 +11,54 @@
 #include "ui/workspace/transferrequest.h"
 
 #include <memory>
+#include <type_traits>
 
 namespace etcdscope {
 
 namespace {
 
-void startTransfer(const KeyContext &context, TransferRequest::Kind kind)
+TransferSource selectedSource(const KeyContext &context)
 {
-    const auto request = std::make_shared<TransferRequest>(TransferRequest{kind, &context.keys()});
+    TransferSource source{&context.keys()};
     const SelectedKeys &selected = context.selection;
+    if (selected.only.isDirectory()) {
+        source.prefix = selected.only.bytes;
+    } else if (!selected.parts.empty()) {
+        source.prefix = selected.commonParent(context.separator());
+        source.selection = selected.ranges();
+    }
+    return source;
+}
+
+void startImport(const KeyContext &context)
+{
+    const TransferSource selected = selectedSource(context);
+    const ImportRequest request{.prefix = selected.prefix, .selection = selected.selection};
+    context.navigateTo(ToTransfer{std::make_shared<TransferRequest>(request), context.link.api()});
+}
+
+template<class Request> void startTransfer(const KeyContext &context)
+{
+    TransferSource source = selectedSource(context);
     // Too many rows to name them all are read at the revision that shows them, which the v2 API cannot do.
-    // Import and Compare take only the folder of the rows.
-    if (kind == TransferRequest::Kind::Export || kind == TransferRequest::Kind::CopyTo)
-        request->revision = selected.filter.revision;
-    if (request->revision != 0 && !context.features().history)
+    // Compare takes only the folder of the rows.
+    if (!std::is_same_v<Request, CompareRequest>)
+        source.revision = context.selection.filter.revision;
+    if (source.revision != 0 && !context.features().history)
         return context.showStatus(KeyCommands::tr("Select at most %1 rows, or their folder.")
                                       .arg(formatNumber(RowFilter::maxRows)));
-    if (selected.only.isDirectory()) {
-        request->prefix = selected.only.bytes;
-    } else if (!selected.parts.empty()) {
-        request->prefix = selected.commonParent(context.separator());
-        request->selection = selected.ranges();
-    }
     const HistoryPage *const history = context.panel.historyWithVersion();
-    if (history && context.features().history && kind != TransferRequest::Kind::Import) {
+    if (history && context.features().history) {
         const KeyVersion &version = *history->selectedVersion();
-        request->revision = version.revision - (version.isDeletion ? 1 : 0);
+        source.revision = version.revision - (version.isDeletion ? 1 : 0);
     }
-    context.navigateTo(ToTransfer{request, context.link.api()});
+    context.navigateTo(ToTransfer{std::make_shared<TransferRequest>(Request{source}), context.link.api()});
 }
 
 } // namespace
 
 QList<KeyCommand> KeyCommands::transferCommands()
 {
-    using Kind = TransferRequest::Kind;
     return {
         openKeyFirst({.id = "keys.loadFile",
                       .text = tr("&Load Value from File…"),
@@ -69,7 +82,7 @@ QList<KeyCommand> KeyCommands::transferCommands()
          .section = MenuSection::Transfer,
          .places = {MenuBar, ListMenu},
          .staysOnPage = true,
-         .run = [](const KeyContext &c) { startTransfer(c, Kind::Import); }},
+         .run = [](const KeyContext &c) { startImport(c); }},
         extendToSearchResults(ResultAction::Export,
                               {.id = "keys.export",
                                .text = tr("E&xport…"),
@@ -83,7 +96,7 @@ QList<KeyCommand> KeyCommands::transferCommands()
                                    [](const KeyContext &c) {
                                        if (c.source == CommandTarget::Source::Table ||
                                            !c.panel.exportTableMatches())
-                                           startTransfer(c, Kind::Export);
+                                           startTransfer<ExportRequest>(c);
                                    }}),
         extendToSearchResults(ResultAction::CopyTo,
                               {.id = "keys.copyTo",
@@ -94,7 +107,7 @@ QList<KeyCommand> KeyCommands::transferCommands()
                                .places = {MenuBar, KeyMenu, CommandPlace::CopyTo},
                                .takes = Takes::Rows,
                                .staysOnPage = true,
-                               .run = [](const KeyContext &c) { startTransfer(c, Kind::CopyTo); }}),
+                               .run = [](const KeyContext &c) { startTransfer<CopyToRequest>(c); }}),
         extendToSearchResults(ResultAction::Compare,
                               {.id = "keys.differences",
                                .text = tr("Compare Folder With…"),
@@ -104,7 +117,7 @@ QList<KeyCommand> KeyCommands::transferCommands()
                                .places = {MenuBar, KeyMenu, CompareFolder},
                                .takes = Takes::Rows,
                                .staysOnPage = true,
-                               .run = [](const KeyContext &c) { startTransfer(c, Kind::Compare); }}),
+                               .run = [](const KeyContext &c) { startTransfer<CompareRequest>(c); }}),
     };
 }
 
