@@ -17,7 +17,6 @@
 #include "ui/transfer/queryrows.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/accessibility/taborder.h"
-#include "ui/widgets/fields/charsetbox.h"
 #include "ui/widgets/layout/formlayout.h"
 #include "ui/widgets/layout/layouts.h"
 #include "ui/widgets/lists/emptyview.h"
@@ -299,7 +298,7 @@ void CopyPage::offerAnswers(const TransferFailure &failure)
         connect(message().addButton(tr("Choose Character Set…"), QStringLiteral("copyChooseCharset")),
                 &QPushButton::clicked, this, [this] {
                     m_parts.sides[0]->setOpen(true);
-                    m_source->options()->findChild<CharsetBox *>()->setFocus(Qt::OtherFocusReason);
+                    m_source->options()->focusCharset();
                 });
     } else if (isRepeat || fault.cause == ImportFault::Cause::NameTwice) {
         offer(tr("Last One Wins"), "copyLastWins", [](ImportChoice &choice) { choice.lastWins = true; });

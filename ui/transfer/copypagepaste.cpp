@@ -10,8 +10,6 @@
 #include <QFileInfo>
 #include <QGuiApplication>
 #include <QKeyEvent>
-#include <QLayout>
-#include <QLineEdit>
 #include <QPushButton>
 
 namespace etcdscope {
@@ -21,9 +19,8 @@ void CopyPage::enablePasting()
     auto *const paste = new QPushButton(tr("Paste Text"), m_source);
     paste->setObjectName(QStringLiteral("fromPaste"));
     paste->setAutoDefault(true);
-    m_source->findChild<QLineEdit *>(QStringLiteral("fromFile"))->parentWidget()->layout()->addWidget(paste);
+    m_source->addPasting(paste, *this);
     connect(paste, &QPushButton::clicked, this, &CopyPage::importClipboard);
-    m_source->findChild<QLineEdit *>(QStringLiteral("fromFile"))->installEventFilter(this);
     connect(m_source, &PlaceForm::readingChanged, this, [this] {
         if (hasPastedText()) // PlaceForm shows the import options only for a real file
             m_source->options()->show();

@@ -183,6 +183,11 @@ void ImportOptions::showFacts(const ImportFacts &facts, bool isComplete)
     updateFields();
 }
 
+void ImportOptions::focusCharset()
+{
+    m_charset->setFocus(Qt::OtherFocusReason);
+}
+
 void ImportOptions::showFault(const ImportFault &fault)
 {
     if (fault.cause == ImportFault::Cause::Text && fault.text.cause == TextFault::Cause::NotInCharset)

@@ -37,6 +37,7 @@ public:
     void showFacts(const ImportFacts &facts, bool isComplete);
     /// Offers the option that helps against this fault, if there is one.
     void showFault(const ImportFault &fault);
+    void focusCharset();
 
 signals:
     void choiceChanged();

@@ -3,9 +3,9 @@
 
 #include "core/edit/writes/keyspace.h"
 #include "ui/workspace/environmentlook.h"
+#include "ui/workspace/opentabs.h"
+#include "ui/workspace/workspacespec.h"
 #include "ui/workspace/writetarget.h"
-
-#include <QTabWidget>
 
 #include <algorithm>
 
@@ -54,11 +54,7 @@ QString OpenPlaces::choiceOf(const Place &place) const
 
 void OpenPlaces::lead(const Place &place, Destination destination)
 {
-    for (QWidget *part = place.workspace; part->parentWidget(); part = part->parentWidget()) {
-        if (auto *const tabs = qobject_cast<QTabWidget *>(part->parentWidget()->parentWidget());
-            tabs && tabs->indexOf(part) >= 0)
-            tabs->setCurrentWidget(part);
-    }
+    place.tab->openTabs.showTab(place.tab->session);
     const auto setApi = [&place](auto &to) {
         if constexpr (requires { to.api; })
             to.api = place.keys->store().api();

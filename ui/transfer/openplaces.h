@@ -12,14 +12,16 @@ namespace etcdscope {
 
 class KeySpace;
 class WriteTarget;
+struct TabContext;
 
 /// A key space of an open session.
 struct Place
 {
     KeySpace *keys = nullptr;
-    WriteTarget *target = nullptr;  ///< has its name
-    Workspace *workspace = nullptr; ///< the Transfer workspace of its session, which owns `target`
-    QByteArray connection = {};     ///< is the same whenever its connection or address is opened
+    WriteTarget *target = nullptr;   ///< has its name
+    Workspace *workspace = nullptr;  ///< the Transfer workspace of its session, which owns `target`
+    const TabContext *tab = nullptr; ///< that of `workspace`
+    QByteArray connection = {};      ///< is the same whenever its connection or address is opened
 };
 
 /// The key spaces of all sessions in a window. All Transfer workspaces share one such list.

@@ -249,6 +249,12 @@ void PlaceForm::browseFile()
     m_file->browse();
 }
 
+void PlaceForm::addPasting(QWidget *button, QObject &keyFilter)
+{
+    m_file->addButton(button);
+    m_file->line()->installEventFilter(&keyFilter);
+}
+
 void PlaceForm::enter()
 {
     m_entersAfterHead = m_head.isActive();

@@ -62,6 +62,9 @@ public:
     void setFile(const QString &path);
     /// Opens the dialog for choosing a file. Only for a form that offers files.
     void browseFile();
+    /// Offers pasting in the file field: `button` stands beside it, and `keyFilter` becomes an event filter
+    /// of its text. Only for a form that offers files.
+    void addPasting(QWidget *button, QObject &keyFilter);
     /// Emits entered(), as soon as isReading() is false.
     void enter();
     /// Shows what a copy has stored.

@@ -64,7 +64,7 @@ void TransferPage::replaceCardWithFooter()
 
 QWidget &TransferPage::footer() const
 {
-    return *m_card->buttons().parentWidget();
+    return m_card->buttonRow();
 }
 
 QPushButton *TransferPage::addButton(const QString &text, const char *name)

@@ -67,8 +67,8 @@ void TransferWorkspace::addPlaces()
         auto *const target = new WriteTarget(m_tab.session, this, link->api());
         connect(target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
         const QUuid profile = m_tab.session.settings().profile;
-        m_places->add(
-            {&keys, target, this, profile.isNull() ? target->name().toUtf8() : profile.toByteArray()});
+        m_places->add({&keys, target, this, &m_tab,
+                       profile.isNull() ? target->name().toUtf8() : profile.toByteArray()});
         connect(&keys, &KeySpace::workKept, this, [this, &keys] { lookForCopy(keys); });
         lookForCopy(keys);
         if (link->api() == Api::V3) {

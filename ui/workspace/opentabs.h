@@ -28,6 +28,9 @@ public:
     [[nodiscard]] const QList<Session *> &sessions() const { return m_sessions; }
     void setSessions(const QList<Session *> &sessions) { m_sessions = sessions; }
 
+    /// Brings the tab of `session` to the front, on the page that it shows.
+    void showTab(const Session &session) { emit tabRequested(session); }
+
     void navigateTo(Session &session, const Destination &destination)
     {
         emit navigationRequested(session, destination);
@@ -44,6 +47,7 @@ public:
 
 signals:
     // Only the window and the application connect to these.
+    void tabRequested(const etcdscope::Session &session);
     void navigationRequested(etcdscope::Session &session, const etcdscope::Destination &destination);
     void reopenFilesRequested(QWidget &part, const etcdscope::RecoveryChoice &choice);
     void openPathInTabRequested(const QString &path);

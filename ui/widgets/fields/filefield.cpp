@@ -112,6 +112,11 @@ bool FileField::eventFilter(QObject *watched, QEvent *event)
     return QWidget::eventFilter(watched, event);
 }
 
+void FileField::addButton(QWidget *button)
+{
+    layout()->addWidget(button);
+}
+
 void FileField::browse()
 {
     QFileDialog *const dialog =

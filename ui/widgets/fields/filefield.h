@@ -32,6 +32,8 @@ public:
     void setPath(const QString &path);
     /// Opens the dialog for choosing the file.
     void browse();
+    /// Puts a further button at the end of the field, and takes it.
+    void addButton(QWidget *button);
     [[nodiscard]] QLineEdit *line() { return m_line; }
 
 signals:

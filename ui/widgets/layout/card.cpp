@@ -173,6 +173,11 @@ QHBoxLayout &Card::buttons() const
     return m_buttons->parts();
 }
 
+QWidget &Card::buttonRow() const
+{
+    return *m_buttons;
+}
+
 void Card::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);

@@ -35,6 +35,8 @@ public:
     void holdHeight();
     /// The button row, which starts with a stretch. Add the main button last.
     [[nodiscard]] QHBoxLayout &buttons() const;
+    /// The widget that holds buttons(). It may be moved out of the card.
+    [[nodiscard]] QWidget &buttonRow() const;
 
 protected:
     void paintEvent(QPaintEvent *event) override;

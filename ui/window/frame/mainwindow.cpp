@@ -301,6 +301,12 @@ void MainWindow::followOpenTabs()
             open += &view->session();
         m_openTabs->setSessions(open);
     });
+    connect(m_openTabs, &OpenTabs::tabRequested, this, [this](const Session &session) {
+        for (SessionView *const view : sessions()) {
+            if (&view->session() == &session)
+                m_tabs->setCurrentWidget(view);
+        }
+    });
     connect(m_openTabs, &OpenTabs::navigationRequested, this,
             [this](const Session &session, const Destination &to) {
                 for (SessionView *const view : sessions()) {
