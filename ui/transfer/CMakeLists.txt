@@ -5,11 +5,16 @@ etcdscope_module(
   comparisonmodel.h
   copymodel.cpp
   copymodel.h
+  copyoptions.cpp
+  copyoptions.h
   copypage.cpp
   copypage.h
-  copypagepaste.cpp
-  copypagerestore.cpp
-  copypagerun.cpp
+  copypreview.cpp
+  copypreview.h
+  copytext.cpp
+  copytext.h
+  currentcopy.cpp
+  currentcopy.h
   differencespage.cpp
   differencespage.h
   dropdown.cpp

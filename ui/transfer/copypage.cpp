@@ -1,23 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/copypage.h"
 
-#include "core/base/async/onworker.h"
 #include "core/edit/writes/keyspace.h"
+#include "core/keys/query/query.h"
+#include "core/transfer/copiedkeys.h"
+#include "core/transfer/copyjob.h"
+#include "core/transfer/copyrun.h"
+#include "core/transfer/import/recognition.h"
 #include "core/values/preferences/preferences.h"
 #include "ui/edit/review/differenceview.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
-#include "ui/text/pendingtext.h"
 #include "ui/text/query/querysentences.h"
 #include "ui/transfer/copymodel.h"
+#include "ui/transfer/copyoptions.h"
+#include "ui/transfer/copytext.h"
 #include "ui/transfer/dropdown.h"
 #include "ui/transfer/importoptions.h"
 #include "ui/transfer/importtext.h"
+#include "ui/transfer/openplaces.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/accessibility/taborder.h"
-#include "ui/widgets/layout/formlayout.h"
+#include "ui/widgets/fields/filefield.h"
 #include "ui/widgets/layout/layouts.h"
 #include "ui/widgets/lists/emptyview.h"
 #include "ui/widgets/messagebar.h"
@@ -30,31 +36,49 @@
 #include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
 
-#include <QCheckBox>
-#include <QComboBox>
+#include <QClipboard>
 #include <QFileInfo>
+#include <QGuiApplication>
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 namespace etcdscope {
 
+namespace {
+
+bool isSnapshotSpace(KeySpace *keys)
+{
+    return keys && !keys->store().features().changes;
+}
+
+KeySpace *lastOpenedSnapshot(const OpenPlaces &places)
+{
+    KeySpace *last = nullptr;
+    for (const Place &place : places.all())
+        last = isSnapshotSpace(place.keys) ? place.keys : last;
+    return last;
+}
+
+} // namespace
+
 CopyPage::CopyPage(OpenPlaces &places, Session &session, FrameRow &head, QWidget *parent)
     : SurveyPage(QStringLiteral("copy"), places, head, parent)
     , m_model(new CopyModel(this))
-    , m_existing(new QComboBox(this))
-    , m_expiring(new QComboBox(this))
-    , m_directories(new QCheckBox(tr("Empty &directories become keys"), this))
+    , m_options(new CopyOptions(this))
     , m_querySide(new NoteLine(Glyph::Information, QStringLiteral("copyQuerySide"), this))
     , m_effect(new NoteLine(Glyph::Information, QStringLiteral("copyEffect"), this))
     , m_truncated(new NoteLine(Glyph::Information, QStringLiteral("copyTruncated"), this))
     , m_warning(new NoteLine(Glyph::Warning, QStringLiteral("copyWarning"), this))
     , m_problems(new ProblemList(QStringLiteral("copy"), this))
-    , m_preview(addButton(tr("Preview"), "Preview"))
+    , m_previewButton(addButton(tr("Preview"), "Preview"))
     , m_copy(addButton({}, "Start"))
+    , m_current(message(), places)
 {
     connectSides(
         new PlaceForm(QStringLiteral("from"), tr("F&rom"), tr("&Prefix"), places,
@@ -65,12 +89,14 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, FrameRow &head, QWidget
            {.sides = {new DropDown(QStringLiteral("fromSide"),
                                    {m_source, m_source->options(), m_source->queryForm()}, *this, m_bar),
                       new DropDown(QStringLiteral("toSide"), {m_destination}, *this, m_bar)},
-            .options = new DropDown(QStringLiteral("copyOptions"), {makeOptions()}, *this, m_bar),
+            .options = new DropDown(QStringLiteral("copyOptions"), {m_options}, *this, m_bar),
             .notes = {m_querySide, m_truncated, m_warning, m_effect, m_problems},
-            .start = m_preview});
+            .start = m_previewButton});
     m_parts.options->setContent(QStringLiteral("%1"), tr("Options"));
     m_view->emptyView().addButtons(m_sourceButtons = makeSourceButtons());
     enablePasting();
+    connectPreview();
+    connectCurrentCopy();
     connect(m_querySide, &NoteLine::linkClicked, this, [this] {
         m_prefersDestination = !m_prefersDestination;
         forgetSurvey();
@@ -80,7 +106,7 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, FrameRow &head, QWidget
     connect(&places, &OpenPlaces::changed, this, [this] { showSides(false); });
     connect(m_truncated, &NoteLine::linkClicked, this, [this] { m_parts.options->setOpen(true); });
     for (const PlaceForm *const side : {m_source, m_destination}) {
-        connect(side, &PlaceForm::entered, m_preview, &QPushButton::click);
+        connect(side, &PlaceForm::entered, m_previewButton, &QPushButton::click);
         connect(side, &PlaceForm::changed, this, &CopyPage::noteChangedSides);
     }
     for (const DropDown *const button : {m_parts.sides[0], m_parts.sides[1], m_parts.options})
@@ -89,26 +115,24 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, FrameRow &head, QWidget
         connect(m_parts.sides[0], signal, this, &CopyPage::showEmptyText);
     m_previewDelay.setSingleShot(true);
     connect(&m_previewDelay, &QTimer::timeout, this, &CopyPage::previewIfReady);
-    connect(m_preview, &QPushButton::clicked, this, [this] {
+    connect(m_previewButton, &QPushButton::clicked, this, [this] {
         closeForms();
         preview();
     });
-    connect(m_model, &CopyModel::checksChanged, this, &CopyPage::applyChecks);
-    connect(m_model, &CopyModel::modelReset, this, &CopyPage::applyChecks);
     connect(m_source, &PlaceForm::readingChanged, this, [this] {
-        if (!survey() && !m_run && !isWorking() && problem().isEmpty())
+        if (!survey() && !unfinished() && !isWorking() && problem().isEmpty())
             status().setText(m_source->isReading() ? tr("Reading file…") : QString());
         m_previewDelay.start();
     });
     connect(m_source, &PlaceForm::changed, this, [this] {
-        m_isPaste = m_isMove = false;
+        m_purpose = Purpose::Copy;
         const bool isImport = m_source->isFile() || m_source->isFolder();
-        if (!m_run && isImport && message().severity() == Severity::Critical)
+        if (!unfinished() && isImport && message().severity() == Severity::Critical)
             message().dismiss(); // it was about another file, or other options
     });
     connect(m_stage, &QPushButton::clicked, this, [this] {
         stage(*m_destination->place(),
-              [rows = survey()->rows(), chosen = m_choices, origin = originOf(*m_source)] {
+              [rows = survey()->rows(), chosen = m_preview.choices(), origin = originOf(*m_source)] {
                   return changesOfCopy(rows, chosen, origin);
               });
     });
@@ -117,30 +141,28 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, FrameRow &head, QWidget
     refresh();
 }
 
-/// The entries are in the order of the values of CopyChoices.
-QWidget *CopyPage::makeOptions()
+void CopyPage::connectPreview()
 {
-    m_existing->setObjectName(QStringLiteral("copyExisting"));
-    m_existing->addItems({tr("Skip"), tr("Overwrite, skip conflicts"), tr("Overwrite always")});
-    m_existing->setToolTip(tr("A conflict is a key that was modified after the preview or, within one "
-                              "cluster, after the source revision."));
-    m_expiring->setObjectName(QStringLiteral("copyExpiring"));
-    m_expiring->addItems({tr("Keep TTL"), tr("Copy without a TTL"), tr("Skip")});
-    m_directories->setObjectName(QStringLiteral("copyDirectories"));
-    m_directories->setToolTip(
-        tr("The v3 API has no directories. Such a key ends with “/” and has an empty value."));
-    auto *const fields = new QWidget(this);
-    auto *const form = new FormLayout(fields);
-    form->setContentsMargins(0, 0, 0, 0);
-    form->addRow(tr("Ex&isting keys"), m_existing);
-    form->addRow(tr("Expirin&g keys"), m_expiring);
-    form->addRow(QString(), m_directories);
-    setFirstFocus(*fields, m_existing);
-    const auto applyOptions = [this] { m_model->setOptions(options()); };
-    for (const QComboBox *const box : {m_existing, m_expiring})
-        connect(box, &QComboBox::currentIndexChanged, this, applyOptions);
-    connect(m_directories, &QCheckBox::toggled, this, applyOptions);
-    return fields;
+    connect(m_options, &CopyOptions::changed, this, [this] { m_model->setOptions(m_options->choices()); });
+    connect(m_model, &CopyModel::checksChanged, this, &CopyPage::applyChecks);
+    connect(m_model, &CopyModel::modelReset, this, &CopyPage::applyChecks);
+    connect(&m_preview, &CopyPreview::keysListed, this, &CopyPage::showRows);
+    connect(&m_preview, &CopyPreview::validated, this, [this] {
+        m_problems->setReport(*m_preview.report());
+        updateButtons();
+    });
+}
+
+void CopyPage::connectCurrentCopy()
+{
+    connect(&m_current, &CurrentCopy::running, this, [this] {
+        if (!isWorking())
+            beginWork(*m_current.run(), tr("Copying: %1"));
+    });
+    connect(&m_current, &CurrentCopy::halted, this, &CopyPage::endWork);
+    connect(&m_current, &CurrentCopy::finished, this, &CopyPage::showFinishedCopy);
+    connect(&m_current, &CurrentCopy::changed, this, &CopyPage::refresh);
+    connect(&m_current, &CurrentCopy::resumeRequested, this, &CopyPage::resume);
 }
 
 QWidget *CopyPage::makeSourceButtons()
@@ -162,15 +184,9 @@ QWidget *CopyPage::makeSourceButtons()
     return buttons;
 }
 
-CopyChoices CopyPage::options() const
-{
-    return {CopyChoices::Existing(m_existing->currentIndex()),
-            CopyChoices::Expiring(m_expiring->currentIndex()), m_directories->isChecked()};
-}
-
 void CopyPage::present(const TransferRequest &request, const KeySpace &to)
 {
-    if (m_run)
+    if (unfinished())
         return;
     message().dismiss();
     m_prefersDestination = m_awaitsSnapshot = false;
@@ -183,8 +199,7 @@ void CopyPage::present(const TransferRequest &request, const KeySpace &to)
         presentImport(*toImport, to);
     else if (const auto *const restore = std::get_if<RestoreKeysRequest>(&request))
         presentRestore(restore->source, to);
-    m_isPaste = paste != nullptr;
-    m_isMove = paste && paste->isMove;
+    m_purpose = !paste ? Purpose::Copy : paste->isMove ? Purpose::Move : Purpose::Paste;
     if (paste)
         preview();
 }
@@ -193,8 +208,8 @@ void CopyPage::presentCopy(const TransferSource &source, const KeySpace &to, con
 {
     m_source->present(source);
     m_destination->choose(&to, newPrefix);
-    if (m_source->keys() && !m_source->keys()->store().features().changes) // restoring is to overwrite
-        m_existing->setCurrentIndex(int(CopyChoices::Existing::OverwriteUnchanged));
+    if (isSnapshotSpace(m_source->keys())) // restoring is to overwrite
+        m_options->setExisting(CopyChoices::Existing::OverwriteUnchanged);
 }
 
 void CopyPage::presentImport(const ImportRequest &request, const KeySpace &to)
@@ -209,7 +224,7 @@ void CopyPage::presentImport(const ImportRequest &request, const KeySpace &to)
 
 void CopyPage::askForWhatIsMissing()
 {
-    if (!m_run && !m_isPaste && m_source->problem().isEmpty() &&
+    if (!unfinished() && m_purpose == Purpose::Copy && m_source->problem().isEmpty() &&
         m_destination->keys()->store().features().changes && (m_source->isFolder() || !problem().isEmpty()))
         m_parts.sides[1]->setOpen(true);
 }
@@ -225,7 +240,7 @@ void CopyPage::noteChangedSides()
     constexpr int typingPause = 400; // milliseconds
     showSides(false);
     m_model->forgetChecks();
-    m_needsPreview = !m_run;
+    m_needsPreview = !unfinished();
     m_previewDelay.start(m_parts.sides[0]->isOpen() || m_parts.sides[1]->isOpen() ? typingPause : 0);
 }
 
@@ -243,7 +258,7 @@ void CopyPage::previewIfReady()
 
 void CopyPage::preview()
 {
-    if (m_run)
+    if (unfinished())
         return;
     m_needsPreview = false;
     message().dismiss();
@@ -293,7 +308,7 @@ void CopyPage::offerAnswers(const TransferFailure &failure)
             },
             Qt::QueuedConnection);
     };
-    setButtonRole(*m_preview, ButtonRole::Ordinary); // it would only fail in the same way
+    setButtonRole(*m_previewButton, ButtonRole::Ordinary); // it would only fail in the same way
     if (fault.cause == ImportFault::Cause::Text && fault.text.cause == TextFault::Cause::NotInCharset) {
         connect(message().addButton(tr("Choose Character Set…"), QStringLiteral("copyChooseCharset")),
                 &QPushButton::clicked, this, [this] {
@@ -337,22 +352,13 @@ QString CopyPage::problem() const
 
 QString CopyPage::effect() const
 {
-    const QString text =
-        TransferText::effect(*survey(), m_choices, m_totals, m_destination->keys()->store().features());
-    if (!m_isMove)
+    const QString text = TransferText::effect(*survey(), m_preview.choices(), m_preview.totals(),
+                                              m_destination->keys()->store().features());
+    if (m_purpose != Purpose::Move)
         return text;
-    return text + u' ' + tr("Afterwards you are asked to delete the copied keys from %1.").arg(sourceName());
-}
-
-QString CopyPage::warnings() const
-{
-    return TransferText::warnings(*survey(), m_choices, m_totals,
-                                  m_destination->keys()->journal().byteLimit());
-}
-
-bool CopyPage::hasResult() const
-{
-    return survey() && !m_run && !m_listing.isActive();
+    return text + u' ' +
+           tr("Afterwards you are asked to delete the copied keys from %1.")
+               .arg(CopyText::sourceName(*survey(), *m_source, m_places));
 }
 
 void CopyPage::applyFormats()
@@ -364,25 +370,14 @@ void CopyPage::refresh()
 {
     if (!m_sourceButtons) // the forms are still being set up
         return;
+    m_preview.setSurvey(unfinished() ? nullptr : survey());
     if (m_view->isAncestorOf(window()->focusWidget()) && (isWorking() || m_model->rowCount() > 0))
-        m_preview->setFocus(Qt::OtherFocusReason);
-    for (QWidget *const form : QWidgetList{m_source, m_source->options(), m_source->queryForm(),
-                                           m_destination, m_existing->parentWidget()})
-        form->setEnabled(!m_run);
+        m_previewButton->setFocus(Qt::OtherFocusReason);
+    for (QWidget *const form :
+         QWidgetList{m_source, m_source->options(), m_source->queryForm(), m_destination, m_options})
+        form->setEnabled(!unfinished());
     showQuerySide();
-    m_querySide->setEnabled(!m_run && !isWorking());
-    m_listing.cancel();
-    if (const Survey *const found = m_run ? nullptr : survey()) {
-        m_listing = onWorker(
-            this,
-            [rows = found->rows(), same = found->sameNames(), prefix = found->mapping().to] {
-                return CopyModel::listKeys(rows, same, prefix);
-            },
-            [this](CopyModel::Keys keys) {
-                m_listing = {};
-                showRows(std::move(keys));
-            });
-    }
+    m_querySide->setEnabled(!unfinished() && !isWorking());
     m_model->setPreview({}, {});
     showEmptyText();
 }
@@ -391,14 +386,14 @@ bool CopyPage::needsSource() const
 {
     const bool hasPath = !m_source->choice().file.isEmpty();
     KeySpace *const target = m_destination->keys();
-    return !m_run && !hasPath && !m_source->place() && !m_awaitsSnapshot && target &&
+    return !unfinished() && !hasPath && !m_source->place() && !m_awaitsSnapshot && target &&
            target->store().features().changes;
 }
 
 void CopyPage::showEmptyText()
 {
     if (m_sourceButtons->isAncestorOf(window()->focusWidget()) && !needsSource())
-        m_preview->setFocus(Qt::OtherFocusReason);
+        m_previewButton->setFocus(Qt::OtherFocusReason);
     const bool invites = needsSource() && !m_parts.sides[0]->isOpen(); // the form offers the same
     m_sourceButtons->setVisible(invites);
     if (invites)
@@ -411,7 +406,7 @@ void CopyPage::showEmptyText()
     updateButtons();
 }
 
-void CopyPage::showRows(CopyModel::Keys keys)
+void CopyPage::showRows(const CopyModel::Keys &keys)
 {
     using enum KeyPair::Standing;
     const Survey &found = *survey();
@@ -424,86 +419,66 @@ void CopyPage::showRows(CopyModel::Keys keys)
                         formatNumber(counts.of(New) + counts.of(Unfit)),
                         {},
                         formatNumber(counts.of(Same) - counts.keptValues())});
-    const auto [title, explanation] = wordsForNoRows();
+    const auto [title, explanation] = CopyText::noRows(found, *m_source, hasQueryForSnapshot());
     m_view->setEmptyText(title, explanation);
-    const bool awaitsResult = window()->focusWidget() == m_preview;
-    m_model->setPreview(std::move(keys), {.hasAllRows = found.hasAllRows(),
-                                          .areLeasesUnknown = found.sourceFacts().mayLackTtls()});
+    const bool awaitsResult = window()->focusWidget() == m_previewButton;
+    m_model->setPreview(
+        keys, {.hasAllRows = found.hasAllRows(), .areLeasesUnknown = found.sourceFacts().mayLackTtls()});
     if (awaitsResult && m_model->rowCount() > 0)
         m_view->setFocus(Qt::OtherFocusReason);
 }
 
 void CopyPage::applyChecks()
 {
-    m_validating.cancel();
-    m_report.reset();
-    m_choices = m_model->choices();
-    m_totals = hasResult() ? survey()->totals(m_choices) : CopyTotals();
-    if (hasResult() && m_choices.byHand.isEmpty()) {
-        m_report = survey()->problems(m_choices);
-    } else if (hasResult()) {
-        m_validating = survey()->findProblems(m_choices);
-        m_validating.then(this, [this](const Result<ProblemReport> &report) {
-            m_report = *report;
-            m_problems->setReport(*report);
-            updateButtons();
-        });
-    }
+    m_preview.setChoices(m_model->choices());
     if (KeySpace *const keys = m_destination->keys())
         m_problems->enableIgnoreMenu(keys->preferences(), keys->index().separator());
-    if (m_report || !hasResult())
-        m_problems->setReport(m_report.value_or(ProblemReport()));
+    if (m_preview.report() || !m_preview.result())
+        m_problems->setReport(m_preview.report().value_or(ProblemReport()));
     showNotes();
     updateButtons();
 }
 
 void CopyPage::showNotes()
 {
-    if (!hasResult()) {
+    if (!m_preview.result()) {
         for (NoteLine *const note : {m_truncated, m_warning, m_effect})
             note->setText({});
         if (!isWorking())
-            status().setText(m_run           ? TransferText::mapping(m_run->job().mapping)
+            status().setText(unfinished()    ? TransferText::mapping(unfinished()->job().mapping)
                              : needsSource() ? tr("Import never deletes.")
                                              : problem());
         return;
     }
     const Survey &found = *survey();
     const PairCounts &counts = found.counts();
-    m_directories->setVisible(counts.of(KeyPair::Standing::New, KeyPair::Sort::Directory) > 0);
+    m_options->setHasDirectories(counts.of(KeyPair::Standing::New, KeyPair::Sort::Directory) > 0);
     m_truncated->setText(
         found.hasAllRows()
             ? QString()
             : tr("Only the first %1 differences are listed, so the options decide for all keys.")
                   .arg(formatNumber(found.rows().size())),
         tr("Options"));
-    m_warning->setText(QString(querySkippedSentence(found.tally()) + u' ' + warnings()).trimmed());
-    QStringList sentences{ImportText::readingSummary(found.sourceFacts().import),
-                          counts.all() > counts.of(KeyPair::Standing::Same) ? effect() : QString()};
-    if (counts.keptValues() > 0)
-        sentences += tr("%Ln key(s) have no value in the file, and are left unchanged.", nullptr,
-                        int(counts.keptValues()));
-    if (const qint64 outside = found.keysRead() + counts.ttlOwners() - counts.all(); outside > 0)
-        sentences += tr("%Ln key(s) without this prefix are skipped.", nullptr, int(outside));
-    sentences.removeAll(QString());
-    m_effect->setText(sentences.join(u' '));
-    status().setText(m_isMove            ? QString()
-                     : m_source->place() ? tr("A copy never deletes keys.")
-                                         : tr("Import never deletes."));
+    m_warning->setText(QString(querySkippedSentence(found.tally()) + u' ' +
+                               CopyText::warnings(m_preview, *m_destination->place()))
+                           .trimmed());
+    m_effect->setText(CopyText::summary(m_preview, effect()));
+    status().setText(m_purpose == Purpose::Move ? QString()
+                     : m_source->place()        ? tr("A copy never deletes keys.")
+                                                : tr("Import never deletes."));
 }
 
 void CopyPage::updateButtons()
 {
-    const bool differs =
-        hasResult() && survey()->counts().all() > survey()->counts().of(KeyPair::Standing::Same);
-    const bool prefersStaging = differs && survey()->hasAllRows() && !m_isPaste;
-    m_preview->setVisible(!m_run && !needsSource());
-    m_preview->setText(hasResult() ? tr("Preview Again") : tr("Preview"));
-    setButtonRole(*m_preview, hasResult() ? ButtonRole::Ordinary : ButtonRole::Main);
-    setObjection(*m_preview, problem());
+    const bool differs = m_preview.hasDifferences();
+    const bool prefersStaging = differs && survey()->hasAllRows() && m_purpose == Purpose::Copy;
+    m_previewButton->setVisible(!unfinished() && !needsSource());
+    m_previewButton->setText(m_preview.result() ? tr("Preview Again") : tr("Preview"));
+    setButtonRole(*m_previewButton, m_preview.result() ? ButtonRole::Ordinary : ButtonRole::Main);
+    setObjection(*m_previewButton, problem());
 
-    showTarget(*m_destination, m_totals.taken());
-    m_stage->setVisible(differs && !m_isMove);
+    showTarget(*m_destination, m_preview.totals().taken());
+    m_stage->setVisible(differs && m_purpose != Purpose::Move);
     setButtonRole(*m_stage, prefersStaging ? ButtonRole::Main : ButtonRole::Ordinary);
     if (differs && !survey()->hasAllRows())
         setObjection(*m_stage, tr("At most %1 and %2 can be staged.")
@@ -514,133 +489,43 @@ void CopyPage::updateButtons()
     m_copy->setText(!m_source->place()            ? tr("Import Now…")
                     : !differs || needsQuestion() ? tr("Copy Now…")
                                                   : tr("Copy Now"));
-    setObjection(*m_copy, m_totals.taken() == 0 ? tr("Check the keys to write first.")
-                          : m_report            ? QString()
-                                                : tr("The values are being checked."));
+    setObjection(*m_copy, m_preview.totals().taken() == 0 ? tr("Check the keys to write first.")
+                          : m_preview.report()            ? QString()
+                                                          : tr("The values are being checked."));
     QWidget *const start =
-        problem().isEmpty() ? m_preview : m_parts.sides[m_source->problem().isEmpty() ? 1 : 0];
+        problem().isEmpty() ? m_previewButton : m_parts.sides[m_source->problem().isEmpty() ? 1 : 0];
     setFirstFocus(*this, m_model->rowCount() > 0       ? m_view
                          : m_sourceButtons->isHidden() ? start
                                                        : m_sourceButtons);
-}
-
-/// A title and an explanation.
-std::pair<QString, QString> CopyPage::wordsForNoRows() const
-{
-    const Survey &found = *survey();
-    const bool isEmpty = found.counts().all() == 0;
-    if (!found.hasAllRows())
-        return {tr("The values are too large to list"), {}};
-    if (found.notInSource() > 0) // the warning names them
-        return {tr("Nothing to copy"),
-                isEmpty ? QString() : tr("The other keys are the same on both sides.")};
-    if (isEmpty && found.choice().isFiltered())
-        return {tr("No keys"), found.isQueryOfDestination() ? tr("No key of this cluster matches the query.")
-                               : hasQueryForSnapshot()      ? tr("No key of the snapshot matches the query.")
-                                                            : tr("No key matches the query.")};
-    if (isEmpty)
-        return {tr("No keys"), found.mapping().from.isEmpty()
-                                   ? tr("The source is empty.")
-                                   : tr("The source has no key with this prefix.")};
-    if (found.counts().keptValues() > 0)
-        return {tr("No new keys"), {}};
-    return {
-        tr("No differences"),
-        found.isQueryOfDestination() ? tr("The keys that match in this cluster are the same in the snapshot.")
-        : found.choice().isFiltered()
-            ? tr("The keys that match in the source are the same in the destination.")
-        : m_source->hasSelection() ? tr("The selected keys are the same on both sides.")
-                                   : tr("The destination has every key of the source, with the same value.")};
-}
-
-QString CopyPage::question() const
-{
-    const int keys = int(m_totals.taken());
-    const std::optional<Place> from = m_source->place();
-    const Place to = *m_destination->place();
-    if (!from)
-        return tr("Import %Ln key(s) into %1?", nullptr, keys).arg(m_places.nameOf(to));
-    if (from->keys == to.keys)
-        return tr("Copy %Ln key(s) within %1?", nullptr, keys).arg(m_places.nameOf(to));
-    if (from->workspace == to.workspace)
-        return (to.keys->store().api() == Api::V2 ? tr("Copy %Ln key(s) from v3 to v2 in %1?", nullptr, keys)
-                                                  : tr("Copy %Ln key(s) from v2 to v3 in %1?", nullptr, keys))
-            .arg(m_places.nameOf(to.keys->store().api() == Api::V2 ? *from : to));
-    return tr("Copy %Ln key(s) from %1 to %2?", nullptr, keys).arg(sourceName(), m_places.nameOf(to));
-}
-
-QString CopyPage::sourceName() const
-{
-    const std::optional<Place> from = m_source->place();
-    return from ? m_places.nameOf(*from) : QFileInfo(survey()->choice().file).fileName();
 }
 
 /// For a small paste that only creates keys, the preview is the question, as it is within one tree.
 bool CopyPage::needsQuestion() const
 {
     const WriteTarget &target = *m_destination->place()->target;
-    return !m_isPaste || m_totals.overwritten > 0 || m_choices.existing == CopyChoices::Existing::Overwrite ||
-           m_problems->interrupts() || !target.refusal().isEmpty() || target.asksToType(m_totals.taken());
-}
-
-static QString forbiddenKeysSentence(const Survey &survey, const CopyChoices &choices,
-                                     const WriteTarget &target)
-{
-    const std::optional<KeyRanges> writable = target.writableKeys();
-    QByteArrayList forbidden;
-    for (const SharedPair &pair : writable ? survey.rows() : QList<SharedPair>()) {
-        if (!writable->contains(pair->name) && choices.takes(*pair))
-            forbidden += pair->name;
-    }
-    return PendingText::withKeys(CopyPage::tr("Not writable for this user: %1."), forbidden);
+    return m_purpose == Purpose::Copy || m_preview.totals().overwritten > 0 ||
+           m_preview.choices().existing == CopyChoices::Existing::Overwrite || m_problems->interrupts() ||
+           !target.refusal().isEmpty() || target.asksToType(m_preview.totals().taken());
 }
 
 void CopyPage::ask()
 {
-    WriteTarget &target = *m_destination->place()->target;
+    const Place to = *m_destination->place();
     const PairCounts &counts = survey()->counts();
-    const qint64 overwritten = m_totals.overwritten;
-    QString sourceText = TransferText::mapping(survey()->mapping());
-    if (const Position at = m_source->choice().at; at.isValid())
-        sourceText += u' ' + tr("Values are read at revision %1.").arg(formatNumber(at.value));
-    if (survey()->choice().isFiltered())
-        sourceText +=
-            u' ' + tr("Only the keys that match this query in %1 are copied: %2.")
-                       .arg(survey()->isQueryOfDestination() ? m_places.nameOf(*m_destination->place())
-                                                             : sourceName(),
-                            queryMeaning(m_source->queryRows()->query()));
-    if (const QString skipped = querySkippedSentence(survey()->tally()); !skipped.isEmpty())
-        sourceText += u' ' + skipped;
-    QString text = sourceText + u'\n' + effect();
-    // An overwrite may compare the value beside the revision. The journal's size is an upper bound of the
-    // bytes.
-    const StoreFeatures limits = m_destination->keys()->store().features();
-    const bool fits = m_totals.taken() + overwritten <= limits.transactionLimit &&
-                      2 * survey()->journalBytes() < limits.requestLimit;
-    if (m_totals.taken() > 1 && fits)
-        text += u'\n' + tr("Will be applied in one transaction.");
-    else if (m_totals.taken() > 1)
-        text += u'\n' + (m_destination->keys()->workPath().isEmpty() || hasPastedText()
-                             ? tr("This may take several transactions. You can stop, resume and undo it "
-                                  "until this tab is closed.")
-                             : tr("This may take several transactions. You can stop, resume and undo it."));
-    const EffectSheet::Effect said{
-        .text = text,
-        .danger = overwritten > WriteTarget::mostWithoutTyping
-                      ? tr("This overwrites more than %1.").arg(keysText(WriteTarget::mostWithoutTyping))
-                      : QString(),
-        .warning =
-            QString(forbiddenKeysSentence(*survey(), m_choices, target) + u'\n' + warnings()).trimmed()};
-    auto *const sheet = new EffectSheet(target, QStringLiteral("copying"), Sheet::Kind::Question);
+    const bool isStored = !to.keys->workPath().isEmpty() && !hasPastedText();
+    const EffectSheet::Effect said = CopyText::confirmation(
+        m_preview, to, CopyText::origin(*survey(), *m_source, to, m_places) + u'\n' + effect(), isStored);
+    auto *const sheet = new EffectSheet(*to.target, QStringLiteral("copying"), Sheet::Kind::Question);
     const bool isImport = !m_source->place();
-    sheet->setWords(question(), isImport ? tr("Import") : tr("Copy"), overwritten > 0);
+    sheet->setWords(CopyText::question(m_preview, *m_source, to, m_places),
+                    isImport ? tr("Import") : tr("Copy"), m_preview.totals().overwritten > 0);
     sheet->expectProblems();
-    sheet->setProblems(*m_report, isImport ? tr("Import Anyway") : tr("Copy Anyway"));
-    auto *const undoNote = new UndoNote(*m_destination->keys(), QStringLiteral("copying"), sheet);
+    sheet->setProblems(*m_preview.report(), isImport ? tr("Import Anyway") : tr("Copy Anyway"));
+    auto *const undoNote = new UndoNote(*to.keys, QStringLiteral("copying"), sheet);
     sheet->addRow({}, "copyingUndo", undoNote);
     undoNote->setWriteSize(survey()->journalBytes() /
                            std::max<qint64>(counts.all() - counts.of(KeyPair::Standing::Same), 1) *
-                           m_totals.taken());
+                           m_preview.totals().taken());
     sheet->showEffect([said] { return said; });
 
     connect(sheet, &EffectSheet::confirmed, this, [this, sheet] {
@@ -648,6 +533,233 @@ void CopyPage::ask()
         start(true);
     });
     emit sheetMade(sheet);
+}
+
+void CopyPage::enablePasting()
+{
+    auto *const paste = new QPushButton(tr("Paste Text"), m_source);
+    paste->setObjectName(QStringLiteral("fromPaste"));
+    paste->setAutoDefault(true);
+    m_source->addPasting(paste, *this);
+    connect(paste, &QPushButton::clicked, this, &CopyPage::importClipboard);
+    connect(m_source, &PlaceForm::readingChanged, this, [this] {
+        if (hasPastedText()) // PlaceForm shows the import options only for a real file
+            m_source->options()->show();
+    });
+}
+
+/// The Paste shortcut imports the clipboard, unless a text field handles it. The file field handles it only
+/// if the text looks like a path.
+bool CopyPage::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() != QEvent::KeyPress || !static_cast<QKeyEvent *>(event)->matches(QKeySequence::Paste))
+        return SurveyPage::eventFilter(watched, event);
+    const QString text = QGuiApplication::clipboard()->text().trimmed();
+    const bool isPath =
+        !text.contains(u'\n') && (!formatOfPastedKeys(text.toUtf8()) || QFileInfo::exists(text));
+    if (watched != this && watched != m_bar && isPath)
+        return false;
+    importClipboard();
+    return true;
+}
+
+void CopyPage::importClipboard()
+{
+    if (unfinished())
+        return;
+    const QByteArray text = QGuiApplication::clipboard()->text().toUtf8();
+    if (text.trimmed().isEmpty())
+        return message().showMessage(
+            Severity::Note, tr("The clipboard has no text. Copy etcdctl put commands or .env lines first."));
+    message().dismiss();
+    // Clear the destination prefix that was proposed for an earlier source. It would otherwise be put before
+    // pasted keys that already have their full names.
+    if (!hasPastedText() || formatOfPastedKeys(text) == ImportFormat::EtcdctlPuts)
+        m_destination->propose({});
+    importText(text);
+}
+
+void CopyPage::importText(const QByteArray &text)
+{
+    const QByteArray prefix = m_destination->prefix();
+    m_source->restore(nullptr, {}, {.file = tr("(pasted text)"), .import = {.pasted = text}});
+    m_destination->propose(prefix);
+    m_source->enter();
+}
+
+bool CopyPage::hasPastedText() const
+{
+    return m_source->isFile() && !m_source->options()->choice().pasted.isEmpty();
+}
+
+void CopyPage::presentRestore(const TransferSource &wanted, const KeySpace &to)
+{
+    KeySpace *const snapshot = lastOpenedSnapshot(m_places);
+    // Selected keys are restored by name. Their old values in the snapshot may not match the query.
+    const bool isSelected = !wanted.selection.isEmpty();
+    m_source->restore(snapshot, wanted.prefix,
+                      {.ranges = isSelected ? wanted.selection : KeyRanges(KeyRange::prefix(wanted.prefix)),
+                       .query = isSelected ? QueryText() : wanted.query});
+    m_options->setExisting(CopyChoices::Existing::OverwriteUnchanged);
+    m_prefersDestination = true; // apply the query to the cluster, where the user found the results
+    m_awaitsSnapshot = !snapshot;
+    refresh();
+    if (!snapshot) {
+        message().showMessage(Severity::Note, tr("Open the snapshot to restore these keys from."));
+        connect(message().addButton(tr("Open Snapshot…"), QStringLiteral("copyOpenSnapshot")),
+                &QPushButton::clicked, this, &CopyPage::askForSnapshot);
+    }
+    m_destination->choose(&to, wanted.prefix);
+}
+
+void CopyPage::askForSnapshot()
+{
+    QFileDialog *const dialog = newFileDialog(this, tr("Open Snapshot"), QFileDialog::ExistingFile);
+    connect(dialog, &QFileDialog::fileSelected, this, &CopyPage::snapshotRequested);
+    dialog->open();
+}
+
+/// Continues the restore after the user has opened a snapshot. Its new tab is in front, so this goes back to
+/// the destination's tab and repeats the request there.
+void CopyPage::takeOpenedSnapshot()
+{
+    if (!m_awaitsSnapshot || !lastOpenedSnapshot(m_places))
+        return;
+    m_awaitsSnapshot = false;
+    // Do nothing if the user has meanwhile chosen another source or started a copy.
+    if (unfinished() || m_source->place() || m_source->isFile() || m_source->isFolder())
+        return;
+    const SourceChoice chosen = m_source->choice();
+    const bool isWhole = chosen.ranges == KeyRanges(KeyRange::prefix(m_source->prefix()));
+    const RestoreKeysRequest request{{.prefix = m_source->prefix(),
+                                      .selection = isWhole ? KeyRanges() : chosen.ranges,
+                                      .query = chosen.query}};
+    OpenPlaces::lead(*m_destination->place(), ToTransfer{std::make_shared<TransferRequest>(request)});
+}
+
+bool CopyPage::hasQueryForSnapshot() const
+{
+    return isSnapshotSpace(m_source->keys()) && !m_source->queryRows()->query().text().isEmpty();
+}
+
+bool CopyPage::isQueryOfDestination() const
+{
+    return m_prefersDestination && hasQueryForSnapshot();
+}
+
+void CopyPage::showQuerySide()
+{
+    if (isQueryOfDestination())
+        m_querySide->setText(
+            tr("The query is applied to this cluster, and matching keys get their values from the snapshot."),
+            tr("Query Snapshot"));
+    else if (hasQueryForSnapshot())
+        m_querySide->setText(tr("The query is applied to the snapshot, so it also finds keys deleted since."),
+                             tr("Query This Cluster"));
+    else
+        m_querySide->setText({});
+}
+
+CopyJob CopyPage::plannedJob() const
+{
+    const Survey &found = *survey();
+    // Store the detected setting for removing apostrophes from CSV formulas. A resumed job then reads the
+    // file as the preview did, even if a later release has another default.
+    SourceChoice source = found.choice();
+    source.import.removesGuards = found.sourceFacts().import.used.removesGuards;
+    return {.source = source,
+            .sourceName = m_source->place() ? m_source->place()->target->name() : QString(),
+            .sourceApi = found.sourceFacts().api,
+            .sourceCluster = m_source->keys() ? identityOf(*m_source->keys()) : 0,
+            .mapping = found.mapping(),
+            .choices = m_preview.choices(),
+            .previewedAt = found.startedAt(),
+            .total = found.keysRead(),
+            .isQueryOfDestination = found.isQueryOfDestination(),
+            .wereAllNew = found.counts().of(KeyPair::Standing::New) == found.counts().all()};
+}
+
+void CopyPage::start(bool isConfirmed)
+{
+    if (!m_preview.result()) // the source's tab was closed while the confirmation was open
+        return message().showMessage(Severity::Critical,
+                                     TransferText::failure({TransferFailure::Cause::Closed}));
+    adopt(*m_destination->keys(), std::make_unique<CopyRun>(plannedJob(), *m_destination->keys(),
+                                                            Consent{m_preview.report(), isConfirmed}));
+    CopyRun &run = *m_current.run();
+    if (m_purpose == Purpose::Move)
+        run.recordCopied();
+    run.readFrom(m_source->keys());
+    run.resume();
+}
+
+void CopyPage::adopt(KeySpace &to, std::unique_ptr<CopyRun> run)
+{
+    forgetSurvey();
+    m_current.adopt(to, std::move(run));
+    m_needsPreview = false;
+    refresh();
+}
+
+void CopyPage::takeLeftOver(KeySpace &to, std::unique_ptr<CopyRun> run)
+{
+    if (unfinished())
+        return;
+    showJob(run->job(), to);
+    adopt(to, std::move(run));
+    m_current.showState();
+}
+
+void CopyPage::showJob(const CopyJob &job, const KeySpace &to)
+{
+    m_prefersDestination = job.isQueryOfDestination;
+    m_source->restore(job.source.file.isEmpty() ? sourceOf(job) : nullptr, job.mapping.from, job.source);
+    m_destination->choose(&to, job.mapping.to);
+    m_options->setChoices(job.choices);
+}
+
+/// Finds the job's source among the open tabs. Clusters with the same setup have the same id, so the
+/// connection name must match too.
+KeySpace *CopyPage::sourceOf(const CopyJob &job) const
+{
+    for (const Place &place : m_places.all()) {
+        if (place.target->name() == job.sourceName && place.keys->store().api() == job.sourceApi &&
+            identityOf(*place.keys) == job.sourceCluster &&
+            job.source.ranges.within(place.keys->feed().ranges()) == job.source.ranges)
+            return place.keys;
+    }
+    return nullptr;
+}
+
+void CopyPage::resume()
+{
+    CopyRun *const run = m_current.run();
+    if (!run || run->isActive())
+        return;
+    const CopyJob &job = run->job();
+    WriteTarget &target = *m_destination->place()->target;
+    if (job.source.file.isEmpty() && !sourceOf(job))
+        return m_current.sayUnfinished(tr("Open %1 in another tab first.").arg(job.sourceName));
+    if (!target.refusal().isEmpty()) {
+        m_current.sayUnfinished(run->failure().error.kind == ErrorKind::ReadOnly ? QString()
+                                                                                 : target.refusal());
+        return target.requestUnlock();
+    }
+    if (!m_source->problem().isEmpty() || m_source->keys() != sourceOf(job))
+        showJob(job, *m_destination->keys());
+    run->readFrom(sourceOf(job));
+    run->resume();
+}
+
+void CopyPage::showFinishedCopy(const CopyRun &run)
+{
+    // Compare again to show the result of the copy. Skip that if the destination lies inside the source,
+    // where the comparison would take the new copies for source keys.
+    if (m_source->keys() != m_destination->keys() ||
+        !run.job().mapping.to.startsWith(run.job().mapping.from) || m_source->choice().at.isValid())
+        startSurvey(Survey::Extent::Source, run.job().mapping.unchangedSince);
+    if (run.copied() && !run.copied()->isEmpty())
+        m_current.offerToDeleteOriginals(run, m_source->keys(), isVisible());
 }
 
 } // namespace etcdscope

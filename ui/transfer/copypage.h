@@ -3,19 +3,17 @@
 
 #include "core/transfer/copyrun.h"
 #include "ui/transfer/copymodel.h"
+#include "ui/transfer/copypreview.h"
+#include "ui/transfer/currentcopy.h"
 #include "ui/transfer/surveypage.h"
 
 #include <QTimer>
 
 #include <memory>
-#include <optional>
-#include <utility>
-
-class QCheckBox;
-class QComboBox;
 
 namespace etcdscope {
 
+class CopyOptions;
 class NoteLine;
 class ProblemList;
 class Session;
@@ -34,7 +32,8 @@ class CopyPage final : public SurveyPage
 public:
     CopyPage(OpenPlaces &places, Session &session, FrameRow &head, QWidget *parent);
 
-    /// Does nothing while a copy is unfinished.
+    /// Takes a CopyHereRequest, PasteRequest, ImportRequest or RestoreKeysRequest. Does nothing while a copy
+    /// is unfinished.
     void present(const TransferRequest &request, const KeySpace &to);
     /// After present(): opens the form of the target if it needs a prefix. That is so for a folder of files,
     /// and for keys that would be copied onto themselves.
@@ -42,7 +41,7 @@ public:
     /// Offers to resume a copy that an earlier session has left.
     void takeLeftOver(KeySpace &to, std::unique_ptr<CopyRun> run);
     /// The copy that is not finished; null = none.
-    [[nodiscard]] const CopyRun *unfinished() const { return m_run; }
+    [[nodiscard]] const CopyRun *unfinished() const { return m_current.run(); }
 
 signals:
     /// The receiver takes the sheet and shows it. It is cancelled() when it has done its work.
@@ -55,13 +54,14 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    [[nodiscard]] QWidget *makeOptions();
+    /// Paste and Move come from a PasteRequest, and last until the user changes the source.
+    enum class Purpose { Copy, Paste, Move };
+
+    void connectPreview();
+    void connectCurrentCopy();
     [[nodiscard]] QWidget *makeSourceButtons();
-    [[nodiscard]] CopyChoices options() const;
     [[nodiscard]] QString problem() const override;
     [[nodiscard]] QString effect() const;
-    [[nodiscard]] QString warnings() const;
-    [[nodiscard]] bool hasResult() const;
     void presentCopy(const TransferSource &source, const KeySpace &to, const QByteArray &newPrefix);
     void presentImport(const ImportRequest &request, const KeySpace &to);
     void noteChangedSides();
@@ -71,40 +71,33 @@ private:
     void applyFormats() override;
     [[nodiscard]] bool needsSource() const;
     void showEmptyText();
-    void showRows(CopyModel::Keys keys);
+    void showRows(const CopyModel::Keys &keys);
     void applyChecks();
     void showNotes();
     void updateButtons();
-    [[nodiscard]] std::pair<QString, QString> wordsForNoRows() const;
     void surveyEnded(const Survey &ended) override;
     void followIgnoredChecks(const Survey &ended);
     void offerAnswers(const TransferFailure &failure);
-    [[nodiscard]] QString question() const;
-    [[nodiscard]] QString sourceName() const;
     [[nodiscard]] bool needsQuestion() const;
     void ask();
 
-    // copypagepaste.cpp
+    // Importing the text of the clipboard.
     void enablePasting();
     void importClipboard();
     void importText(const QByteArray &text);
     [[nodiscard]] bool hasPastedText() const;
     [[nodiscard]] bool sharesPrefix() const override { return !hasPastedText(); }
 
-    // copypagerun.cpp
+    // Starting and resuming a copy.
     [[nodiscard]] CopyJob plannedJob() const;
     void start(bool isConfirmed);
     void showJob(const CopyJob &job, const KeySpace &to);
-    void sayUnfinished(const QString &obstacle);
     void adopt(KeySpace &to, std::unique_ptr<CopyRun> run);
     void resume();
-    void discard();
-    void followRun();
-    void addUndoButton(const CopyRun &run);
-    void offerToDeleteOriginals(const CopyRun &run);
+    void showFinishedCopy(const CopyRun &run);
     [[nodiscard]] KeySpace *sourceOf(const CopyJob &job) const;
 
-    // copypagerestore.cpp
+    // Restoring from a snapshot.
     void presentRestore(const TransferSource &wanted, const KeySpace &to);
     void askForSnapshot();
     void takeOpenedSnapshot();
@@ -113,30 +106,22 @@ private:
     void showQuerySide();
 
     CopyModel *m_model;
-    QComboBox *m_existing;
-    QComboBox *m_expiring;
-    QCheckBox *m_directories;
+    CopyOptions *m_options;
     NoteLine *m_querySide;
     NoteLine *m_effect;
     NoteLine *m_truncated;
     NoteLine *m_warning;
     ProblemList *m_problems;
     QWidget *m_sourceButtons = nullptr;
-    QPushButton *m_preview;
+    QPushButton *m_previewButton;
     QPushButton *m_copy;
-    CopyRun *m_run = nullptr;
-    // For the keys that are checked now.
-    CopyChoices m_choices;
-    CopyTotals m_totals;
-    std::optional<ProblemReport> m_report; // empty while the values are being validated
-    Call<ProblemReport> m_validating;
-    Call<void> m_listing;
+    CurrentCopy m_current;
+    CopyPreview m_preview;
     QTimer m_previewDelay;
     bool m_needsPreview = false;
     bool m_prefersDestination = false; // as the side for a query, if the source is a snapshot
     bool m_awaitsSnapshot = false;
-    bool m_isPaste = false; // until the user changes the source
-    bool m_isMove = false;  // likewise
+    Purpose m_purpose = Purpose::Copy;
 };
 
 } // namespace etcdscope
