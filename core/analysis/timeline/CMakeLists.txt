@@ -1,12 +1,16 @@
 etcdscope_module(
   OPTIMISATION medium
   SOURCES
+  alarmobserver.cpp
+  alarmobserver.h
   appobserver.cpp
   appobserver.h
+  chartsampler.cpp
+  chartsampler.h
+  clustereventwriter.cpp
+  clustereventwriter.h
   clusterobserver.cpp
   clusterobserver.h
-  clusterobservermembers.cpp
-  clusterobserverraft.cpp
   compactionlog.cpp
   compactionlog.h
   eventtimes.cpp
@@ -15,9 +19,16 @@ etcdscope_module(
   foldertally.h
   keysobserver.cpp
   keysobserver.h
+  knowncluster.cpp
   knowncluster.h
+  leaderobserver.cpp
+  leaderobserver.h
   logset.cpp
   logset.h
+  memberobserver.cpp
+  memberobserver.h
+  observerclock.cpp
+  observerclock.h
   ownwrites.cpp
   ownwrites.h
   rangedeletions.cpp

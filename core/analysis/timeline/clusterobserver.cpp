@@ -6,7 +6,6 @@
 #include "core/cluster/health/polling/clustermonitor.h"
 
 #include <algorithm>
-#include <cmath>
 #include <cstdlib>
 #include <utility>
 
@@ -34,6 +33,11 @@ void addRevisionToRestore(Timeline &timeline, qint64 revision, bool isOtherClust
 
 ClusterObserver::ClusterObserver(Timeline &timeline)
     : m_timeline(timeline)
+    , m_events(timeline, m_clock, m_known)
+    , m_members(timeline, m_clock, m_events)
+    , m_leader(timeline, m_clock, m_events)
+    , m_alarms(timeline, m_clock, m_events)
+    , m_charts(timeline, m_clock)
 {
 }
 
@@ -42,7 +46,7 @@ quint64 ClusterObserver::continueEarlierSession(KnownCluster known, TimelineCont
     using enum TimelineEvent::Kind;
     m_known = std::move(known);
     for (const KnownMember &member : m_known.members)
-        m_tracks[member.id].wasUnseen = true;
+        m_members.markUnseen(member.id);
     const quint64 count = contents.events.size();
     const quint64 firstId = m_timeline.addEarlierContents(std::move(contents));
     // Alarms, lost leaders and stopped members stay ongoing until the next state shows whether they are over.
@@ -50,33 +54,32 @@ quint64 ClusterObserver::continueEarlierSession(KnownCluster known, TimelineCont
     m_timeline.changeEvents([&](TimelineEvent &event) {
         if (!event.isOngoing || event.id < firstId || event.id >= firstId + count)
             return;
-        const auto member = std::ranges::find(m_known.members, event.member,
-                                              [this](const KnownMember &one) { return nameOf(one.id); });
+        const auto member = std::ranges::find(
+            m_known.members, event.member, [this](const KnownMember &one) { return m_known.nameOf(one.id); });
         if (event.kind == AlarmRaised)
-            m_alarmEvents[event.words] = event.id;
+            m_alarms.continueRaisedEvent(event);
         else if (event.kind == LeaderLost)
-            m_leaderlessEvent = event.id;
+            m_leader.continueLostEvent(event.id);
         else if (event.kind == MemberStopped && member != m_known.members.end())
-            m_tracks[member->id].stopEvent = event.id;
+            m_members.continueStoppedEvent(member->id, event.id);
         else
             event.isOngoing = false;
     });
-    m_wasLeaderless = m_leaderlessEvent != 0;
     return firstId;
 }
 
 void ClusterObserver::addState(const ClusterState &state, Moment now, Connection connection)
 {
     advanceClock(now);
-    m_isInDoubt = false;
+    m_events.clearPollRequest();
     if (connection.revision > 0 && now.steady - m_restoreSeenAt > 10'000)
         m_restoreSeenAt = 0;
 
     qint64 answeredAt = 0;
     for (const MemberState &one : state.members)
-        answeredAt = hasFreshAnswer(one) ? std::max(answeredAt, one.answeredAt) : answeredAt;
+        answeredAt = m_clock.hasFreshAnswer(one) ? std::max(answeredAt, one.answeredAt) : answeredAt;
     if (answeredAt == 0) {
-        requestConfirmingPoll(m_answersSince);
+        m_events.requestConfirmingPoll(m_clock.answersSince());
         if (std::ranges::none_of(state.members, &MemberState::isKnownToRun))
             detectLostConnection(state, connection.answers || (state.link.isRemote && state.link.isBusy));
         return;
@@ -89,11 +92,11 @@ void ClusterObserver::addState(const ClusterState &state, Moment now, Connection
         m_restoreSeenAt = now.steady;
         return;
     }
-    const bool isFirstAfterRestore = m_restoredAt != 0 && m_known.revision == 0;
+    const bool isFirstAfterRestore = m_clock.restoredAt() != 0 && m_known.revision == 0;
     if (!hasSeenRestoreBeforeFeed())
         m_known.revision = std::max(m_known.revision, connection.revision);
     for (const MemberState &one : state.members) {
-        if (!hasFreshAnswer(one) || !one.answers())
+        if (!m_clock.hasFreshAnswer(one) || !one.answers())
             continue;
         m_known.id = m_known.id == 0 ? one.status->clusterId : m_known.id;
         m_known.revision = std::max(m_known.revision, one.status->position.value);
@@ -102,15 +105,11 @@ void ClusterObserver::addState(const ClusterState &state, Moment now, Connection
         addRevisionToRestore(m_timeline, m_known.revision,
                              m_formerClusterId != 0 && m_formerClusterId != m_known.id);
 
-    detectMembershipChanges(state);
-    for (const MemberState &one : state.members) {
-        if (KnownMember *const known = findKnown(one.member.id))
-            updateKnownMember(state, one, *known);
-    }
-    detectLeaderChange(state);
-    detectAlarmChanges(state);
+    m_members.addState(state, m_known);
+    m_leader.addState(state, m_known);
+    m_alarms.addState(state, m_known.alarmsAt);
     detectFailedChecks(state);
-    addChartPoints(state);
+    m_charts.addState(state, m_known);
 }
 
 /// Adds, extends and ends CheckFailed events. Outages, alarms and the quota have their own kinds of event.
@@ -121,14 +120,14 @@ void ClusterObserver::detectFailedChecks(const ClusterState &state)
     const auto record = [&](Health::Kind check, const QString &subject) {
         const std::pair key(Health::idOf(check), subject);
         if (auto known = ended.extract(key)) {
-            extendOngoingEvent(known.mapped());
+            m_events.extendOngoingEvent(known.mapped());
             m_checkEvents.insert(std::move(known));
             return;
         }
-        TimelineEvent failed = makeEventSince(TimelineEvent::Kind::CheckFailed, m_now.wall);
+        TimelineEvent failed = m_events.makeEventSince(TimelineEvent::Kind::CheckFailed, m_clock.now().wall);
         std::tie(failed.words, failed.member) = key;
         failed.isOngoing = true;
-        m_checkEvents[key] = addEvent(failed);
+        m_checkEvents[key] = m_events.addEvent(failed);
     };
     const Health health = Health::of(state);
     for (const Health::Check &check : health.checks) {
@@ -136,134 +135,28 @@ void ClusterObserver::detectFailedChecks(const ClusterState &state)
             if (!result.failure || !result.failure->is(FindingTraits::Recorded) ||
                 (result.failure->kind == ReadsFail && state.isLeaderless()))
                 continue;
-            record(check.kind, result.memberId != 0 ? nameOf(result.memberId) : result.endpoint.authority());
+            record(check.kind,
+                   result.memberId != 0 ? m_known.nameOf(result.memberId) : result.endpoint.authority());
         }
     }
     for (const ClusterFinding &finding : health.findings) {
         if (finding.kind == LinkDown)
-            record(Health::Kind::Replication,
-                   nameOf(finding.link.first) + QStringLiteral(" ↔ ") + nameOf(finding.link.second));
+            record(Health::Kind::Replication, m_known.nameOf(finding.link.first) + QStringLiteral(" ↔ ") +
+                                                  m_known.nameOf(finding.link.second));
         if (finding.memberId == 0 && (finding.kind == Diverged || finding.kind == HashesDiffer)) {
             for (const quint64 id : Divergence::of(state).members)
-                record(finding.kind == Diverged ? Health::Kind::Revisions : Health::Kind::Hashes, nameOf(id));
+                record(finding.kind == Diverged ? Health::Kind::Revisions : Health::Kind::Hashes,
+                       m_known.nameOf(id));
         }
     }
     for (auto &[key, id] : ended)
-        endOngoingEvent(id, m_now.wall);
-}
-
-qint64 ClusterObserver::statusRequestTime(const MemberState &one) const
-{
-    const double roundTrip = one.now[Figure::RoundTrip];
-    return wallTimeOf(one.answeredAt) -
-           (one.answers() && roundTrip > 0 ? qint64(std::ceil(roundTrip * 1'000)) : 0);
-}
-
-bool ClusterObserver::hasFreshAnswer(const MemberState &one) const
-{
-    return one.isKnownToRun() && one.answeredAt > m_answersSince;
-}
-
-const Metrics *ClusterObserver::freshMetrics(const MemberState &one) const
-{
-    return !one.metrics.empty() && one.metrics.back().first > m_answersSince ? &one.metrics.back().second
-                                                                             : nullptr;
-}
-
-KnownMember *ClusterObserver::findKnown(quint64 id)
-{
-    const auto found = std::ranges::find(m_known.members, id, &KnownMember::id);
-    return found == m_known.members.end() ? nullptr : &*found;
-}
-
-QString ClusterObserver::nameOf(quint64 id)
-{
-    const KnownMember *const known = findKnown(id);
-    return known && !known->name.isEmpty() ? known->name : id == 0 ? QString() : QString::number(id, 16);
-}
-
-TimelineEvent ClusterObserver::makeEventSince(TimelineEvent::Kind kind, qint64 earliest, quint64 memberId)
-{
-    return {.kind = kind, .earliest = earliest, .latest = m_now.wall, .member = nameOf(memberId)};
-}
-
-void ClusterObserver::expectOwnChange(const Request &request)
-{
-    constexpr size_t maxRequests = 32;
-    if (m_requests.size() == maxRequests)
-        m_requests.erase(m_requests.begin());
-    m_requests.push_back(request);
-}
-
-void ClusterObserver::dropLastExpectedChange()
-{
-    if (!m_requests.empty())
-        m_requests.pop_back();
-}
-
-void ClusterObserver::markIfOwnChange(TimelineEvent &event, quint64 memberId, const QStringList &peerUrls)
-{
-    const auto isCause = [&](const Request &request) {
-        const bool isSameMember =
-            request.memberId == memberId && std::ranges::is_permutation(request.peerUrls, peerUrls);
-        const bool isSameAlarm = request.alarm.isEmpty() || request.alarm == event.words;
-        const bool isRecent = request.sentAt <= event.latest && event.latest - request.sentAt < 60'000;
-        return request.kind == event.kind && isSameMember && isSameAlarm && isRecent;
-    };
-    const auto cause = std::ranges::find_if(m_requests, isCause);
-    if (cause == m_requests.end())
-        return;
-    event.source = TimelineEvent::Source::You;
-    event.earliest = std::max(event.earliest, cause->sentAt);
-    std::erase_if(m_requests, isCause);
-}
-
-quint64 ClusterObserver::addEvent(TimelineEvent event)
-{
-    if (event.earliest > event.latest ||
-        event.earliest < 0) // possible if the clock was set back since an earlier session
-        event.earliest = 0;
-    if (event.isOngoing)
-        event.end = m_now.wall;
-    if (event.latest - event.earliest <= longestExactSpan && event.kind != TimelineEvent::Kind::Restored)
-        event.firstRevision = event.lastRevision = m_known.revision;
-    return m_timeline.add(std::move(event));
-}
-
-void ClusterObserver::extendOngoingEvent(quint64 id)
-{
-    const TimelineEvent *const found = m_timeline.find(id);
-    if (!found || found->end >= m_now.wall)
-        return;
-    TimelineEvent event = *found;
-    event.end = m_now.wall;
-    event.lastRevision = event.firstRevision == 0 ? 0 : m_known.revision;
-    m_timeline.update(event);
-}
-
-/// Ends an ongoing event, and sets `id` to 0. `end` is when the event was first seen to be over. `end` is
-/// ignored if it is 0 or follows a gap in the recording, because the event may have ended long before.
-void ClusterObserver::endOngoingEvent(quint64 &id, qint64 end)
-{
-    if (const TimelineEvent *const found = m_timeline.find(std::exchange(id, 0))) {
-        TimelineEvent event = *found;
-        event.isOngoing = false;
-        if (end != 0 && end - event.end <= longestExactSpan) {
-            event.end = std::max(end, event.latest);
-            event.formerWords = QStringLiteral("over");
-        }
-        m_timeline.update(event);
-    }
-}
-
-void ClusterObserver::requestConfirmingPoll(qint64 since)
-{
-    m_isInDoubt |= since != 0 && m_now.steady - since < longestDoubt;
+        m_events.endOngoingEvent(id, m_clock.now().wall);
 }
 
 void ClusterObserver::advanceClock(Moment now)
 {
-    const Moment before = std::exchange(m_now, now);
+    const Moment before = m_clock.now();
+    m_clock.setNow(now);
     if (before.steady == 0)
         return;
     const qint64 passed = now.steady - before.steady;
@@ -271,8 +164,8 @@ void ClusterObserver::advanceClock(Moment now)
     if (passed <= ClusterMonitor::longestReadingInterval && std::abs(leap) < 1'000)
         return;
     interruptRecording();
-    endOngoingEvent(m_lostEvent);
-    m_answersSince = now.steady;
+    m_events.endOngoingEvent(m_lostEvent);
+    m_clock.ignoreEarlierAnswers();
     m_silentSince = 0;
     // Shift the stored times only if the clock was set back. A leap forward may just be sleep, during which
     // the steady clock stands still on some systems.
@@ -290,28 +183,22 @@ void ClusterObserver::advanceClock(Moment now)
 
 void ClusterObserver::interruptRecording()
 {
-    m_wasInterrupted = true;
-    m_reachedSince = m_seenUntil = m_leaderlessSince = m_healthSince = 0;
-    m_readingAt = {};
-    for (auto &[id, track] : m_tracks) {
-        track.wasUnseen = true;
-        track.isStopTimed = false;
-        track.silenceNoticedAt = track.backAt = 0;
-        track.readingAt = {};
-        if (track.comeback)
-            track.returnEvent = addEvent(*std::exchange(track.comeback, std::nullopt));
-    }
+    m_clock.markInterrupted();
+    m_seenUntil = 0;
+    m_leader.interrupt();
+    m_alarms.interrupt();
+    m_charts.interrupt();
+    m_members.interrupt();
 }
 
 void ClusterObserver::markClusterReached(qint64 answeredAt)
 {
     m_wasReached = true;
-    endOngoingEvent(m_lostEvent, wallTimeOf(answeredAt));
-    if (m_reachedSince == 0)
-        m_reachedSince = m_now.steady;
-    m_known.reachedAt = wallTimeOf(answeredAt);
-    m_timeline.addObservedSpan({m_seenUntil == 0 ? m_now.wall : m_seenUntil, m_now.wall});
-    m_seenUntil = m_now.wall;
+    m_events.endOngoingEvent(m_lostEvent, m_clock.wallTimeOf(answeredAt));
+    m_clock.markReached();
+    m_known.reachedAt = m_clock.wallTimeOf(answeredAt);
+    m_timeline.addObservedSpan({m_seenUntil == 0 ? m_clock.now().wall : m_seenUntil, m_clock.now().wall});
+    m_seenUntil = m_clock.now().wall;
 }
 
 /// Handles a state in which no member answers. That becomes a ConnectionLost event, unless the session's
@@ -319,33 +206,34 @@ void ClusterObserver::markClusterReached(qint64 answeredAt)
 void ClusterObserver::detectLostConnection(const ClusterState &state, bool isEndpointAnswering)
 {
     if (m_silentSince == 0) {
-        m_silentSince = m_now.steady;
+        m_silentSince = m_clock.now().steady;
         m_unansweredAt = 0;
         for (const MemberState &one : state.members)
             m_unansweredAt = std::max(m_unansweredAt, one.unansweredAt);
     }
     if (!state.members.empty())
-        requestConfirmingPoll(m_silentSince);
+        m_events.requestConfirmingPoll(m_silentSince);
     constexpr qint64 endpointDelay = 4'000; // ms; the session needs up to 3 s to notice a dead endpoint
     if (isEndpointAnswering) {
-        if (state.members.empty() || m_now.steady - m_silentSince > endpointDelay) {
+        if (state.members.empty() || m_clock.now().steady - m_silentSince > endpointDelay) {
             m_unansweredAt = 0;
-            markClusterReached(m_now.steady - endpointDelay);
+            markClusterReached(m_clock.now().steady - endpointDelay);
         }
         return;
     }
     if (m_lostEvent != 0)
-        return extendOngoingEvent(m_lostEvent);
+        return m_events.extendOngoingEvent(m_lostEvent);
     // Wait before reporting a lost connection. After sleep, a computer needs a moment to find its network.
-    if (!m_wasReached || m_now.steady - m_silentSince < 1'000 || m_now.steady - m_answersSince < 5'000)
+    if (!m_wasReached || m_clock.now().steady - m_silentSince < 1'000 ||
+        m_clock.now().steady - m_clock.answersSince() < 5'000)
         return;
-    TimelineEvent lost = makeEventSince(TimelineEvent::Kind::ConnectionLost, m_known.reachedAt);
-    if (m_unansweredAt > m_answersSince)
+    TimelineEvent lost = m_events.makeEventSince(TimelineEvent::Kind::ConnectionLost, m_known.reachedAt);
+    if (m_unansweredAt > m_clock.answersSince())
         lost.latest =
-            std::clamp(wallTimeOf(m_unansweredAt), std::min(lost.earliest, lost.latest), lost.latest);
+            std::clamp(m_clock.wallTimeOf(m_unansweredAt), std::min(lost.earliest, lost.latest), lost.latest);
     lost.isOngoing = true;
     interruptRecording();
-    m_lostEvent = addEvent(lost);
+    m_lostEvent = m_events.addEvent(lost);
 }
 
 /// Whether the cluster was restored or replaced. A member's term and raft index never decrease, except that a
@@ -355,15 +243,15 @@ bool ClusterObserver::wasClusterRestoredOrReplaced(const ClusterState &state)
     bool hasOtherId = false;
     bool hasSameId = false;
     for (const MemberState &one : state.members) {
-        if (!hasFreshAnswer(one) || !one.answers())
+        if (!m_clock.hasFreshAnswer(one) || !one.answers())
             continue;
         const MemberStatus &status = *one.status;
         if (m_known.id != 0 && status.clusterId != 0)
             (status.clusterId == m_known.id ? hasSameId : hasOtherId) = true;
         // Compare only a status that was requested after the previous one arrived. Any other may be older.
-        const KnownMember *const known = findKnown(one.member.id);
+        const KnownMember *const known = m_known.find(one.member.id);
         if (!known || status.leaderId == 0 ||
-            statusRequestTime(one) <= wallTimeOf(m_tracks[known->id].answeredAt))
+            m_clock.statusRequestTime(one) <= m_clock.wallTimeOf(m_members.answeredAt(known->id)))
             continue;
         const bool hasLowerTerm = status.term != 0 && status.term < known->term;
         const bool hasLowerIndex = status.raftIndex != 0 && status.raftIndex < known->raftIndex;
@@ -390,78 +278,44 @@ void ClusterObserver::recordRestore(qint64 revision, qint64 seenAt, Moment now)
 /// first. The members' process data stays, so that the restarts that come with a restore are detected.
 void ClusterObserver::addRestoreEvent(qint64 revision, qint64 seenAt)
 {
-    TimelineEvent restored = makeEventSince(TimelineEvent::Kind::Restored, seenAt);
+    TimelineEvent restored = m_events.makeEventSince(TimelineEvent::Kind::Restored, seenAt);
     restored.count = revision;
     m_timeline.forgetRevisions();
-    addEvent(restored);
+    m_events.addEvent(restored);
     m_formerClusterId = m_known.id;
-    endOngoingEvent(m_leaderlessEvent);
+    m_leader.reset();
     m_known = {
         .reachedAt = m_known.reachedAt, .members = std::move(m_known.members), .alarmsAt = m_known.alarmsAt};
     for (KnownMember &one : m_known.members) {
         one.term = 0;
         one.raftIndex = one.size = one.quotaAt = 0;
     }
-    m_removed.clear();
-    m_leaderEvent = 0;
-    m_wasLeaderless = false;
-    m_leaderlessSince = m_alarmsIndex = 0;
-    m_readingAt = {};
-    m_answersSince = m_restoredAt = m_now.steady;
-    m_isInDoubt = true;
+    m_members.forgetRemovedMembers();
+    m_alarms.forgetRaftIndex();
+    m_charts.restartWriteRate();
+    m_clock.markRestored();
+    m_events.requestConfirmingPoll(m_clock.now().steady);
 }
 
-void ClusterObserver::addChartPoints(const ClusterState &state)
+void ClusterObserver::beginDefragmentation(quint64 memberId, Moment now)
 {
-    using Kind = TimelineChart::Kind;
-    if (!state.isListed && !state.listError) // wait for the member list, which names the chart lines
+    m_members.beginDefragmentation(memberId, now.wall);
+}
+
+void ClusterObserver::endDefragmentation(quint64 memberId, std::optional<qint64> freedBytes, Moment now)
+{
+    const qint64 since = m_members.endDefragmentation(memberId);
+    if (since == 0 || !freedBytes)
         return;
-    // Begin each span exactly where the previous one ended, even if the wall and steady clocks drift apart.
-    const auto advance = [this](Moment &before, qint64 time) {
-        const Moment former = std::exchange(before, {wallTimeOf(time), time});
-        const bool follows =
-            former.steady != 0 && time - former.steady <= ClusterMonitor::longestReadingInterval;
-        return TimeSpan{follows ? former.wall : before.wall, before.wall};
-    };
-    qint64 readingAt = 0;
-    double quota = 0;
-    for (const MemberState &one : state.members) {
-        if (one.now[Figure::Quota] > 0 && (quota == 0 || one.now[Figure::Quota] < quota))
-            quota = one.now[Figure::Quota];
-        if (one.history.empty() || !findKnown(one.member.id))
-            continue;
-        const Reading &reading = one.history.back();
-        Moment &before = m_tracks[one.member.id].readingAt;
-        if (reading.time <= std::max(before.steady, m_reachedSince - 1))
-            continue;
-        readingAt = reading.time;
-        const TimeSpan span = advance(before, reading.time);
-        // If a /metrics response covers several polls, its chart points start at the previous response.
-        TimeSpan ofMetrics = span;
-        if (!qIsNaN(reading[Figure::Streams])) {
-            const qint64 last = std::exchange(m_tracks[one.member.id].metricsReadingAt, span.end);
-            if (last >= wallTimeOf(m_reachedSince) && last < span.begin && one.history.size() > 1 &&
-                !qIsNaN(one.history[one.history.size() - 2][Figure::Streams]))
-                ofMetrics.begin = last;
-        }
-        for (const auto &[kind, figure] : {std::pair{Kind::DatabaseSize, Figure::DatabaseSize},
-                                           {Kind::Memory, Figure::Memory},
-                                           {Kind::LogSync, Figure::LogSync},
-                                           {Kind::Commit, Figure::Commit},
-                                           {Kind::Calls, Figure::Calls},
-                                           {Kind::RoundTrip, Figure::RoundTrip}})
-            m_timeline.addChartPoint(kind, nameOf(one.member.id), figure >= Figure::Calls ? ofMetrics : span,
-                                     reading[figure]);
+    advanceClock(now);
+    TimelineEvent done = m_events.makeEventSince(TimelineEvent::Kind::Defragmented, since, memberId);
+    done.source = TimelineEvent::Source::You;
+    done.bytes = std::max<qint64>(*freedBytes, 0);
+    m_events.addEvent(done);
+    if (KnownMember *const known = m_known.find(memberId)) {
+        known->size = 0;
+        known->sizeAt = now.wall;
     }
-    if (quota > 0)
-        m_timeline.setQuota(quota);
-    if (readingAt <= m_readingAt.steady || m_known.revision == 0)
-        return;
-    const TimeSpan span = advance(m_readingAt, readingAt);
-    const qint64 writes = m_known.revision - std::exchange(m_readingRevision, m_known.revision);
-    if (span.end > span.begin)
-        m_timeline.addChartPoint(Kind::Writes, {}, span,
-                                 double(writes) * 1'000 / double(span.end - span.begin));
 }
 
 } // namespace etcdscope

@@ -51,6 +51,12 @@ struct KnownCluster
     quint64 term = 0;
     qint64 leaderAt = 0;
     qint64 alarmsAt = 0;
+
+    /// Null if no such member is known.
+    [[nodiscard]] KnownMember *find(quint64 memberId);
+    [[nodiscard]] const KnownMember *find(quint64 memberId) const;
+    /// The member's name, or else its id in hexadecimal. Empty for the id 0.
+    [[nodiscard]] QString nameOf(quint64 memberId) const;
 };
 
 } // namespace etcdscope
