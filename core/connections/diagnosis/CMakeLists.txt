@@ -5,14 +5,16 @@ etcdscope_module(
   connectioncause.h
   connectiontest.cpp
   connectiontest.h
+  endpointroute.cpp
+  endpointroute.h
   endpointtest.cpp
   endpointtest.h
-  endpointtestport.cpp
-  endpointtestv2.cpp
   healthcheck.cpp
   healthcheck.h
   knownhealth.cpp
   knownhealth.h
+  portinspection.cpp
+  portinspection.h
   USES
   core/base
   core/store

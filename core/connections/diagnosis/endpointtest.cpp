@@ -2,12 +2,12 @@
 #include "core/connections/diagnosis/endpointtest.h"
 
 #include "core/base/async/chained.h"
-#include "core/client/net/callpolicy.h"
 #include "core/client/net/endpoints/systemproxies.h"
 #include "core/client/net/endpoints/unixendpoint.h"
 #include "core/client/net/tls/tlscause.h"
 #include "core/client/net/tls/tlstrust.h"
 #include "core/client/rpc/gatewaychannel.h"
+#include "core/client/v2/v2keystore.h"
 #include "core/client/v3/kineservices.h"
 #include "core/client/v3/v3access.h"
 #include "core/connections/diagnosis/connectioncause.h"
@@ -17,7 +17,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QNetworkReply>
 
 namespace etcdscope {
 
@@ -35,6 +34,7 @@ QString protocolName(QSsl::SslProtocol protocol)
     }
 }
 
+constexpr int keyNotFound = 100;
 constexpr int watchTime = 4'000; // milliseconds until a watch must have been confirmed
 
 Error networkError(const QString &text)
@@ -49,8 +49,8 @@ EndpointTest::EndpointTest(const SessionSettings &settings, const TlsIdentity &i
     : m_settings(settings)
     , m_identity(identity)
     , m_result(blank)
+    , m_route(settings, identity, blank.endpoint)
 {
-    m_policy.setReadOnly(true);
     m_limit.setSingleShot(true);
     m_tell.setSingleShot(true);
     connect(&m_tell, &QTimer::timeout, this, &EndpointTest::changed);
@@ -61,6 +61,7 @@ EndpointTest::~EndpointTest()
     if (m_lookup >= 0)
         QHostInfo::abortHostLookup(m_lookup);
     dropSocket();
+    m_inspection.reset();
     m_probe.cancel();
     m_v2Call.cancel();
     m_rights.cancel();
@@ -72,32 +73,22 @@ EndpointTest::~EndpointTest()
     m_channel.reset();
 }
 
-bool EndpointTest::isSecure() const
-{
-    return m_result.endpoint.scheme() == QLatin1String("https");
-}
-
-QNetworkProxy EndpointTest::proxy() const
-{
-    return m_gate ? m_gate->proxy() : networkProxy(m_settings.proxy, m_settings.proxyPassword);
-}
-
 void EndpointTest::lookUp()
 {
     if (isSocket(m_result.endpoint)) {
         skip(Stage::Name);
         if (const std::optional<Error> problem = socketProblem(m_result.endpoint))
             return fail(Stage::Tcp, Cause::NoSocket, *problem);
-        m_gate = std::make_unique<SocketGate>(QList{m_result.endpoint});
+        m_route.openSocketGate();
         return connectTcp();
     }
-    if (proxy().type() == QNetworkProxy::DefaultProxy && !areProxiesKnown({m_result.endpoint})) {
+    if (m_route.proxy().type() == QNetworkProxy::DefaultProxy && !areProxiesKnown({m_result.endpoint})) {
         m_proxyLookup =
             lookUpProxies({m_result.endpoint}, this).then(this, [this](const Result<void> &) { lookUp(); });
         return;
     }
     const QString host = m_result.endpoint.host();
-    if (proxyInUse(proxy(), m_result.endpoint).type() != QNetworkProxy::NoProxy) {
+    if (proxyInUse(m_route.proxy(), m_result.endpoint).type() != QNetworkProxy::NoProxy) {
         skip(Stage::Name); // the proxy does that
         connectTcp();
         return;
@@ -130,11 +121,11 @@ void EndpointTest::connectTcp()
     limit(Stage::Tcp);
     const QString host = m_result.endpoint.host();
     m_connector = std::make_unique<HostConnector>(host, quint16(m_result.endpoint.port()),
-                                                  proxyInUse(proxy(), m_result.endpoint),
+                                                  proxyInUse(m_route.proxy(), m_result.endpoint),
                                                   [] { return std::make_unique<QSslSocket>(); });
     connect(m_connector.get(), &HostConnector::connected, this, [this, host](const auto &socket) {
         m_socket = std::static_pointer_cast<QSslSocket>(socket);
-        m_place = m_connector->hasPassedOver() ? m_socket->peerAddress().toString() : host;
+        m_route.setPlace(m_connector->hasPassedOver() ? m_socket->peerAddress().toString() : host);
         pass(Stage::Tcp);
         shakeHands();
     });
@@ -148,7 +139,7 @@ void EndpointTest::connectTcp()
 
 void EndpointTest::shakeHands()
 {
-    if (!isSecure()) {
+    if (!m_route.isSecure()) {
         skip(Stage::Tls);
         speak();
         return;
@@ -181,22 +172,45 @@ void EndpointTest::handshakeFailed()
     Error error{.kind = ErrorKind::Tls, .detail = m_socket->errorString()};
     error.tlsCause = causeOfHandshake(error.detail, m_identity.configuration.localCertificate());
     if (error.tlsCause == TlsCause::Other || error.tlsCause == TlsCause::NotTls)
-        lookForPlainServer(error);
+        inspectPort().explainFailedHandshake(error);
     else
         fail(Stage::Tls, causeOfError(error), error);
+}
+
+/// The server is not trusted, but the user should learn at once that it also wants a client certificate. With
+/// TLS 1.3 its alert follows the handshake. The server is sent nothing, so a content one stays silent.
+void EndpointTest::lookForCertificateRequest(const Error &refusal)
+{
+    const auto decide = [this, refusal] { fail(Stage::Tls, causeOfError(refusal), refusal); };
+    if (!m_identity.configuration.localCertificate().isNull() ||
+        m_socket->sessionProtocol() != QSsl::TlsV1_3) {
+        decide();
+        return;
+    }
+    m_socket->disconnect(this);
+    connect(m_socket.get(), &QIODevice::readyRead, this, decide);
+    connect(m_socket.get(), &QAbstractSocket::errorOccurred, this, [this, decide] {
+        m_result.asksForCertificate = causeOfHandshake(m_socket->errorString(), QSslCertificate()) ==
+                                      TlsCause::ClientCertificateRequired;
+        decide();
+    });
+    // The alert takes one round trip, and the handshake has just taken at least one.
+    m_limit.disconnect(this);
+    connect(&m_limit, &QTimer::timeout, this, decide);
+    m_limit.start(int(2 * m_clock.elapsed()) + 300);
 }
 
 void EndpointTest::speak()
 {
     dropSocket();
     begin(Stage::Http);
-    prepareNetwork();
+    m_route.prepareNetwork();
     if (wantedApi() == Profile::ApiChoice::V2) {
         speakV2(std::nullopt);
         return;
     }
-    m_probe = openChannel(m_network, m_result.endpoint, m_settings.transport, nullptr, m_settings.callTimeout,
-                          m_settings.basePath.toUtf8());
+    m_probe = openChannel(m_route.network(), m_result.endpoint, m_settings.transport, nullptr,
+                          m_settings.callTimeout, m_settings.basePath.toUtf8());
     m_probe.then(this, [this](Result<std::shared_ptr<Channel>> channel) {
         if (!channel && wantedApi() == Profile::ApiChoice::Auto) {
             speakV2(channel.error());
@@ -227,26 +241,37 @@ void EndpointTest::speechFailed(const Error &error)
         fail(Stage::Http, Cause::NoAnswer, error);
     } else if (error.isRedirect()) {
         fail(Stage::Http, Cause::Redirected, error);
-    } else if (!isSecure() && (error.httpStatus == 0 || error.httpStatus == 400)) { // 400: this is HTTPS
-        lookForTlsServer(error);
-    } else if (isSecure() && error.kind == ErrorKind::Network && error.silence == 0) {
-        lookForLateRefusal(error);
     } else {
-        lookForEtcd(error);
+        inspectPort().explainFailedRequest(error);
     }
+}
+
+/// Hands the running stage over to a PortInspection, which has its own socket and time limit.
+PortInspection &EndpointTest::inspectPort()
+{
+    dropSocket();
+    m_limit.stop();
+    m_inspection = std::make_unique<PortInspection>(m_route, m_settings, m_identity, wantedApi());
+    connect(m_inspection.get(), &PortInspection::concluded, this,
+            [this](Stage stage, Cause cause, const Error &error) {
+                if (stage == Stage::Tls && at(Stage::Http).state == State::Running)
+                    skip(Stage::Http);
+                fail(stage, cause, error);
+            });
+    return *m_inspection;
 }
 
 void EndpointTest::askVersion()
 {
     begin(Stage::Version);
-    get(QStringLiteral("/version"), [this](const QByteArray &answer) {
+    m_route.get(QStringLiteral("/version"), this, [this](const QByteArray &answer) {
         const QJsonObject versions = QJsonDocument::fromJson(answer).object();
         m_result.serverVersion = versions.value(QLatin1String("etcdserver")).toString().toUtf8();
         pass(Stage::Version, !m_result.serverVersion.isEmpty() ? Cause::None
-                             : m_answersHttp                   ? Cause::VersionUnknown
+                             : m_route.answersHttp()           ? Cause::VersionUnknown
                                                                : Cause::GrpcPort);
         // The port for members answers clients too, before 3.5, but is not meant to.
-        get(QStringLiteral("/members"), [this](const QByteArray &members) {
+        m_route.get(QStringLiteral("/members"), this, [this](const QByteArray &members) {
             if (QJsonDocument::fromJson(members).isArray()) {
                 at(Stage::Http).state = State::Warned;
                 at(Stage::Http).cause = Cause::PeerPort;
@@ -265,7 +290,8 @@ void EndpointTest::authenticate()
 {
     EndpointSet one;
     (void)one.add(m_result.endpoint);
-    m_cluster = std::make_shared<ClusterChannel>(one, ClusterChannel::connectLike(*m_channel, m_network));
+    m_cluster =
+        std::make_shared<ClusterChannel>(one, ClusterChannel::connectLike(*m_channel, m_route.network()));
     m_cluster->setCallTimeout(m_settings.callTimeout);
     Authenticator &authenticator = m_cluster->authenticator();
     if (!m_settings.login.isSet()) {
@@ -384,38 +410,96 @@ void EndpointTest::readDenied(const Error &error)
     skip(Stage::Watch);
 }
 
-void EndpointTest::get(const QString &path, Next next)
+void EndpointTest::speakV2(const std::optional<Error> &errorOfV3)
 {
-    QUrl url = m_result.endpoint;
-    url.setPath(m_settings.basePath + path, QUrl::StrictMode);
-    QNetworkRequest request(url);
-    if (const QString host = url.host(); host != m_place) { // Qt's HTTP would wait at the silent address
-        request.setRawHeader("Host", EndpointSet::hostAndPort(url));
-        request.setPeerVerifyName(host);
-        url.setHost(m_place);
-        request.setUrl(url);
-    }
-    CallInfo{
-        .method = "GET " + path.toLatin1(), .mutates = false, .key = {}, .deadline = m_settings.callTimeout}
-        .attachTo(request);
-    QNetworkReply *reply = m_network.get(request);
-    connect(reply, &QNetworkReply::finished, this, [this, reply, next = std::move(next)] {
-        reply->deleteLater();
-        m_answersHttp =
-            m_answersHttp || reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt() > 0;
-        // What a server that is none has to say may have no end.
-        next(reply->isReadable() ? reply->read(64 * 1024) : QByteArray());
+    lookForV2([this, errorOfV3](const std::optional<Error> &error) {
+        if (error) {
+            speechFailed(errorOfV3.value_or(*error));
+            return;
+        }
+        m_speaksV2 = true;
+        m_result.transport = QStringLiteral("HTTP");
+        pass(Stage::Http);
+        askVersion();
     });
 }
 
-void EndpointTest::prepareNetwork()
+void EndpointTest::lookForV2(const std::function<void(const std::optional<Error> &)> &next)
 {
-    for (NetworkAccess *network : {&m_network, &m_polls}) {
-        network->setCallPolicy(&m_policy);
-        network->setProxy(proxy());
-        network->setConnectionTiming({.connect = m_settings.connectTimeout});
-        network->setTlsIdentity(m_identity);
+    SessionSettings settings = m_settings;
+    settings.endpoints = {};
+    (void)settings.endpoints.add(m_result.endpoint);
+    settings.olderEndpoints.clear();
+    m_v2 = std::make_unique<V2Finder>(m_route.network(), m_route.polls(), settings);
+    connect(m_v2.get(), &V2Finder::found, this, [this, next] {
+        m_result.servesV2 = true;
+        next(std::nullopt);
+    });
+    connect(m_v2.get(), &V2Finder::missed, this, [next](const Error &error) { next(error); });
+    m_v2->look();
+}
+
+void EndpointTest::authenticateByV2()
+{
+    if (m_settings.login.user.isEmpty()) {
+        skip(Stage::Authentication);
+        readOneByV2();
+        return;
     }
+    begin(Stage::Authentication);
+    m_v2Call = m_v2->client()->send({.path = "/auth/enable", .deadline = m_settings.callTimeout});
+    m_v2Call.then(this, [this](const Result<v2::Response> &answer) {
+        // Where it is on, only reading shows what the password is worth.
+        if (answer &&
+            !QJsonDocument::fromJson(answer->body).object().value(QLatin1String("enabled")).toBool())
+            pass(Stage::Authentication, Cause::AuthenticationDisabled);
+        readOneByV2();
+    });
+}
+
+/// A key that is not there: the answer costs the same however many keys there are.
+void EndpointTest::readOneByV2()
+{
+    const bool decidesLogin = at(Stage::Authentication).state == State::Running;
+    if (!decidesLogin)
+        begin(Stage::Read);
+    const QByteArray prefix = V2Finder::rooted(m_settings.prefixes).value(0, "/");
+    m_v2Call = m_v2->client()->send({.path = "/keys" + (prefix + "_etcdscope").toPercentEncoding("/"),
+                                     .deadline = m_settings.callTimeout});
+    m_v2Call.then(this, [this, decidesLogin](const Result<v2::Response> &answer) {
+        const bool hasRead = answer || answer.error().v2Code == keyNotFound;
+        if (!hasRead && answer.error().kind == ErrorKind::Unauthenticated) {
+            skip(Stage::Read);
+            fail(Stage::Authentication,
+                 m_settings.login.user.isEmpty() ? Cause::LoginRequired : Cause::RefusedByV2, answer.error());
+            return;
+        }
+        if (decidesLogin) {
+            pass(Stage::Authentication);
+            begin(Stage::Read);
+        }
+        if (!hasRead) {
+            fail(Stage::Read, causeOfError(answer.error()), answer.error());
+            return;
+        }
+        findLeaderByV2();
+    });
+}
+
+/// A plain read works without a leader, and a quorum read would add to the raft log.
+void EndpointTest::findLeaderByV2()
+{
+    constexpr int noLeaderStatus = 503;
+    m_v2Call = m_v2->client()->send({.path = "/members/leader", .deadline = m_settings.callTimeout});
+    m_v2Call.then(this, [this](const Result<v2::Response> &answer) {
+        if (!answer && answer.error().httpStatus == noLeaderStatus) {
+            fail(Stage::Read, Cause::NoLeader, answer.error());
+            return;
+        }
+        pass(Stage::Read);
+        m_store = std::make_unique<V2KeyStore>(m_v2->client());
+        watchOne();
+    });
 }
 
 void EndpointTest::begin(Stage stage)
@@ -428,11 +512,8 @@ void EndpointTest::begin(Stage stage)
 void EndpointTest::limit(Stage stage)
 {
     m_limit.disconnect(this);
-    connect(&m_limit, &QTimer::timeout, this, [this, stage] {
-        fail(stage, Cause::NoAnswer,
-             {.kind = ErrorKind::Timeout,
-              .detail = QStringLiteral("nothing came within %1 s").arg(m_settings.connectTimeout / 1000.0)});
-    });
+    connect(&m_limit, &QTimer::timeout, this,
+            [this, stage] { fail(stage, Cause::NoAnswer, stageTimeoutError(m_settings.connectTimeout)); });
     m_limit.start(m_settings.connectTimeout);
 }
 
@@ -471,13 +552,6 @@ void EndpointTest::fail(Stage stage, Cause cause, const Error &error)
             later.state = State::Skipped;
     }
     dropSocket();
-}
-
-/// On the way that the session would take.
-void EndpointTest::makeSocket()
-{
-    m_socket = std::shared_ptr<QSslSocket>(new QSslSocket, [](QSslSocket *own) { own->deleteLater(); });
-    m_socket->setProxy(proxyInUse(proxy(), m_result.endpoint));
 }
 
 void EndpointTest::dropSocket()

@@ -3,14 +3,13 @@
 
 #include "core/base/async/call.h"
 #include "core/client/net/hostconnector.h"
-#include "core/client/net/networkaccess.h"
 #include "core/client/net/tls/tlsidentity.h"
 #include "core/client/rpc/channelprobe.h"
 #include "core/client/rpc/clusterchannel.h"
 #include "core/client/v3/v3keystore.h"
 #include "core/connections/diagnosis/connectiontest.h"
-#include "core/connections/session/sessionpolicy.h"
-#include "core/connections/session/socketgate.h"
+#include "core/connections/diagnosis/endpointroute.h"
+#include "core/connections/diagnosis/portinspection.h"
 #include "core/connections/session/v2finder.h"
 #include "core/store/accessrights.h"
 
@@ -23,8 +22,8 @@
 
 namespace etcdscope {
 
-/// Runs the stages of a ConnectionTest for one endpoint. When a stage has failed, finds out what else is at
-/// that port. Owned by the ConnectionTest; destroying it stops the test. changed() is emitted from the event
+/// Runs the stages of a ConnectionTest for one endpoint. When TLS or HTTP has failed, a PortInspection finds
+/// the cause. Owned by the ConnectionTest; destroying it stops the test. changed() is emitted from the event
 /// loop.
 class EndpointTest final : public QObject
 {
@@ -47,16 +46,16 @@ signals:
     void changed();
 
 private:
-    using Next = std::function<void(const QByteArray &answer)>;
-
     void lookUp();
     void connectTcp();
     void shakeHands();
     void handshakeFailed();
+    void lookForCertificateRequest(const Error &refusal);
     void speak();
     void speakV2(const std::optional<Error> &errorOfV3);
     void lookForV2(const std::function<void(const std::optional<Error> &)> &next);
     void speechFailed(const Error &error);
+    [[nodiscard]] PortInspection &inspectPort();
     void askVersion();
     void authenticate();
     void authenticated();
@@ -69,14 +68,6 @@ private:
     void readDenied(const Error &error);
     void watchOne();
 
-    // Find out what is at the port instead.
-    void lookForPlainServer(const Error &error);
-    void lookForTlsServer(const Error &error);
-    void lookForEtcd(const Error &error);
-    void lookForGrpc(Cause otherwise, const Error &error);
-    void lookForLateRefusal(const Error &error);
-    void lookForCertificateRequest(const Error &refusal);
-
     [[nodiscard]] ConnectionTest::StageResult &at(Stage stage) { return m_result.stages[size_t(stage)]; }
     void begin(Stage stage);
     void pass(Stage stage, Cause cause = Cause::None);
@@ -84,13 +75,7 @@ private:
     void fail(Stage stage, Cause cause, const Error &error);
     void finish(Stage stage, State state, Cause cause);
     void limit(Stage stage);
-    void makeSocket();
     void dropSocket();
-    void prepareNetwork();
-    /// Sends a GET. `next` gets an empty answer if there was none.
-    void get(const QString &path, Next next);
-    [[nodiscard]] bool isSecure() const;
-    [[nodiscard]] QNetworkProxy proxy() const;
     [[nodiscard]] Profile::ApiChoice wantedApi() const
     {
         return m_result.isOlder ? Profile::ApiChoice::V2 : m_settings.api;
@@ -99,25 +84,20 @@ private:
     const SessionSettings &m_settings;
     const TlsIdentity &m_identity;
     ConnectionTest::EndpointResult m_result;
-    std::unique_ptr<SocketGate> m_gate; // null unless the endpoint is a socket
-    SessionPolicy m_policy;             // declared before the networks, which use it to the end
-    NetworkAccess m_network;
+    EndpointRoute m_route;
+    std::unique_ptr<PortInspection> m_inspection;
     std::unique_ptr<HostConnector> m_connector;
     std::shared_ptr<QSslSocket> m_socket; // may be released in its own slots
-    QString m_place;                      // the host, or the address that answers if the host's first one
-                                          // does not
     std::shared_ptr<Channel> m_channel;
     std::shared_ptr<ClusterChannel> m_cluster;
     std::unique_ptr<KeyStore> m_store;
     std::unique_ptr<Listing> m_listing;
     std::unique_ptr<ChangeStream> m_changes;
-    NetworkAccess m_polls;
     std::unique_ptr<V2Finder> m_v2; // null unless v2 is wanted
     Call<v2::Response> m_v2Call;
     Call<void> m_proxyLookup;
     Call<AccessRights> m_rights;
-    bool m_speaksV2 = false;    // and not v3
-    bool m_answersHttp = false; // to get(), with HTTP/1.1
+    bool m_speaksV2 = false; // and not v3
     Call<std::shared_ptr<Channel>> m_probe;
     QTimer m_limit;
     QTimer m_tell;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-//
-// The second look of an EndpointTest, after a stage that failed: what is at this port instead.
+#include "core/connections/diagnosis/portinspection.h"
+
+#include "core/client/net/endpoints/systemproxies.h"
 #include "core/client/net/endpoints/unixendpoint.h"
 #include "core/client/net/tls/tlscause.h"
 #include "core/client/net/tls/tlstrust.h"
 #include "core/client/net/transporterror.h"
 #include "core/connections/diagnosis/connectioncause.h"
-#include "core/connections/diagnosis/endpointtest.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -19,18 +19,49 @@ constexpr qint64 answerHead = 12; // "HTTP/1.1 200"
 
 } // namespace
 
-void EndpointTest::lookForPlainServer(const Error &error)
+Error stageTimeoutError(int milliseconds)
+{
+    return {.kind = ErrorKind::Timeout,
+            .detail = QStringLiteral("nothing came within %1 s").arg(milliseconds / 1000.0)};
+}
+
+PortInspection::PortInspection(EndpointRoute &route, const SessionSettings &settings,
+                               const TlsIdentity &identity, Profile::ApiChoice api)
+    : m_route(route)
+    , m_settings(settings)
+    , m_identity(identity)
+    , m_api(api)
+{
+    m_limit.setSingleShot(true);
+}
+
+PortInspection::~PortInspection()
 {
     dropSocket();
+    m_probe.cancel();
+}
+
+void PortInspection::explainFailedRequest(const Error &error)
+{
+    if (!m_route.isSecure() && (error.httpStatus == 0 || error.httpStatus == 400)) // 400: this is HTTPS
+        lookForTlsServer(error);
+    else if (m_route.isSecure() && error.kind == ErrorKind::Network && error.silence == 0)
+        lookForLateRefusal(error);
+    else
+        lookForEtcd(error);
+}
+
+void PortInspection::explainFailedHandshake(const Error &error)
+{
     makeSocket();
     limit(Stage::Tls);
     const auto decide = [this, error] {
-        if (at(Stage::Tls).state != State::Running)
+        if (!m_socket)
             return;
-        // A server of TLS may have an answer in plain text too: 400, this is HTTPS.
+        // A TLS server may also answer in plain text: 400, this is HTTPS.
         const QByteArray head = m_socket->peek(answerHead);
         const bool isPlain = head.startsWith("HTTP/") && !head.endsWith(" 400");
-        fail(Stage::Tls, isPlain ? Cause::PlainServer : Cause::TlsFailed, error);
+        conclude(Stage::Tls, isPlain ? Cause::PlainServer : Cause::TlsFailed, error);
     };
     connect(m_socket.get(), &QAbstractSocket::connected, this,
             [this] { m_socket->write("GET /version HTTP/1.0\r\n\r\n"); });
@@ -39,20 +70,20 @@ void EndpointTest::lookForPlainServer(const Error &error)
             decide();
     });
     connect(m_socket.get(), &QAbstractSocket::errorOccurred, this, decide);
-    m_socket->connectToHost(m_place, quint16(m_result.endpoint.port()));
+    m_socket->connectToHost(m_route.place(), quint16(m_route.endpoint().port()));
 }
 
-void EndpointTest::lookForTlsServer(const Error &error)
+void PortInspection::lookForTlsServer(const Error &error)
 {
     makeSocket();
-    m_socket->setPeerVerifyMode(QSslSocket::VerifyNone); // nothing is said to it
+    m_socket->setPeerVerifyMode(QSslSocket::VerifyNone); // no data is sent
     limit(Stage::Http);
     const auto decide = [this, error](bool isTls) {
-        if (at(Stage::Http).state != State::Running)
+        if (!m_socket)
             return;
         m_limit.stop();
         if (isTls)
-            fail(Stage::Http, Cause::TlsServer, error);
+            conclude(Stage::Http, Cause::TlsServer, error);
         else
             lookForEtcd(error);
     };
@@ -61,21 +92,21 @@ void EndpointTest::lookForTlsServer(const Error &error)
         const TlsCause cause = causeOfHandshake(m_socket->errorString(), QSslCertificate());
         decide(!m_socket->peerCertificate().isNull() || cause == TlsCause::ClientCertificateRequired);
     });
-    m_socket->connectToHostEncrypted(m_place, quint16(m_result.endpoint.port()),
-                                     certificateHostOf(m_result.endpoint));
+    m_socket->connectToHostEncrypted(m_route.place(), quint16(m_route.endpoint().port()),
+                                     certificateHostOf(m_route.endpoint()));
 }
 
-void EndpointTest::lookForEtcd(const Error &error)
+void PortInspection::lookForEtcd(const Error &error)
 {
-    get(QStringLiteral("/version"), [this, error](const QByteArray &version) {
+    m_route.get(QStringLiteral("/version"), this, [this, error](const QByteArray &version) {
         const bool isEtcd = QJsonDocument::fromJson(version).object().contains(QLatin1String("etcdserver"));
         const QString path = isEtcd ? QStringLiteral("/members") : QStringLiteral("/metrics");
-        get(path, [this, error, isEtcd, version](const QByteArray &answer) {
+        m_route.get(path, this, [this, error, isEtcd, version](const QByteArray &answer) {
             const QJsonDocument json = QJsonDocument::fromJson(answer);
             Cause cause = causeOfError(error);
             if (isEtcd && json.isArray())
                 cause = Cause::PeerPort;
-            else if (isEtcd && wantedApi() == Profile::ApiChoice::V2)
+            else if (isEtcd && m_api == Profile::ApiChoice::V2)
                 cause = Cause::NoV2;
             else if (isEtcd && m_settings.transport == Transport::Grpc)
                 cause = Cause::NoGrpc;
@@ -90,32 +121,33 @@ void EndpointTest::lookForEtcd(const Error &error)
             else if (error.kind == ErrorKind::Protocol)
                 cause = error.httpStatus > 0 ? Cause::NotEtcd : Cause::NotHttp;
             const bool mayBeGrpc =
-                wantedApi() == Profile::ApiChoice::V2 || m_settings.transport == Transport::Gateway;
-            if (mayBeGrpc && !m_answersHttp)
+                m_api == Profile::ApiChoice::V2 || m_settings.transport == Transport::Gateway;
+            if (mayBeGrpc && !m_route.answersHttp())
                 lookForGrpc(cause, error);
             else
-                fail(Stage::Http, cause, error);
+                conclude(Stage::Http, cause, error);
         });
     });
 }
 
 /// With --listen-client-http-urls an etcd has a port for gRPC alone.
-void EndpointTest::lookForGrpc(Cause otherwise, const Error &error)
+void PortInspection::lookForGrpc(Cause otherwise, const Error &error)
 {
-    m_probe = openChannel(m_network, m_result.endpoint, Transport::Grpc, nullptr, m_settings.callTimeout);
+    m_probe =
+        openChannel(m_route.network(), m_route.endpoint(), Transport::Grpc, nullptr, m_settings.callTimeout);
     m_probe.then(this, [this, otherwise, error](const Result<std::shared_ptr<Channel>> &channel) {
-        fail(Stage::Http, channel ? Cause::GrpcPort : otherwise, error);
+        conclude(Stage::Http, channel ? Cause::GrpcPort : otherwise, error);
     });
 }
 
 /// With TLS 1.3 a client's certificate is refused after the handshake, and Qt's HTTP does not pass on why.
-void EndpointTest::lookForLateRefusal(const Error &error)
+void PortInspection::lookForLateRefusal(const Error &error)
 {
     makeSocket();
     m_socket->setSslConfiguration(m_identity.configuration);
     limit(Stage::Http);
     const auto decide = [this, error](TlsCause cause) {
-        if (at(Stage::Http).state != State::Running)
+        if (!m_socket)
             return;
         m_limit.stop();
         if (cause != TlsCause::ClientCertificateRequired && cause != TlsCause::ClientCertificateRefused &&
@@ -125,10 +157,9 @@ void EndpointTest::lookForLateRefusal(const Error &error)
         }
         Error refusal{.kind = ErrorKind::Tls, .detail = m_socket->errorString()};
         refusal.tlsCause = cause;
-        skip(Stage::Http);
-        fail(Stage::Tls, causeOfError(refusal), refusal);
+        conclude(Stage::Tls, causeOfError(refusal), refusal);
     };
-    verifyServer(m_socket.get(), m_identity, certificateHostOf(m_result.endpoint), this,
+    verifyServer(m_socket.get(), m_identity, certificateHostOf(m_route.endpoint()), this,
                  [this, decide](const std::optional<Error> &refusal) {
                      if (refusal)
                          decide(TlsCause::None);
@@ -139,30 +170,37 @@ void EndpointTest::lookForLateRefusal(const Error &error)
     connect(m_socket.get(), &QAbstractSocket::errorOccurred, this, [this, decide] {
         decide(causeOfHandshake(m_socket->errorString(), m_identity.configuration.localCertificate()));
     });
-    m_socket->connectToHostEncrypted(m_place, quint16(m_result.endpoint.port()));
+    m_socket->connectToHostEncrypted(m_route.place(), quint16(m_route.endpoint().port()));
 }
 
-/// The server is not trusted, but the user should learn at once that it also wants a client certificate. With
-/// TLS 1.3 its alert follows the handshake. The server is sent nothing, so a content one stays silent.
-void EndpointTest::lookForCertificateRequest(const Error &refusal)
+void PortInspection::makeSocket()
 {
-    const auto decide = [this, refusal] { fail(Stage::Tls, causeOfError(refusal), refusal); };
-    if (!m_identity.configuration.localCertificate().isNull() ||
-        m_socket->sessionProtocol() != QSsl::TlsV1_3) {
-        decide();
+    m_socket = std::shared_ptr<QSslSocket>(new QSslSocket, [](QSslSocket *own) { own->deleteLater(); });
+    m_socket->setProxy(proxyInUse(m_route.proxy(), m_route.endpoint()));
+}
+
+void PortInspection::dropSocket()
+{
+    if (!m_socket)
         return;
-    }
     m_socket->disconnect(this);
-    connect(m_socket.get(), &QIODevice::readyRead, this, decide);
-    connect(m_socket.get(), &QAbstractSocket::errorOccurred, this, [this, decide] {
-        m_result.asksForCertificate = causeOfHandshake(m_socket->errorString(), QSslCertificate()) ==
-                                      TlsCause::ClientCertificateRequired;
-        decide();
+    m_socket->abort();
+    m_socket.reset();
+}
+
+void PortInspection::limit(Stage stage)
+{
+    connect(&m_limit, &QTimer::timeout, this, [this, stage] {
+        conclude(stage, Cause::NoAnswer, stageTimeoutError(m_settings.connectTimeout));
     });
-    // The alert takes one round trip, and the handshake has just taken at least one.
-    m_limit.disconnect(this);
-    connect(&m_limit, &QTimer::timeout, this, decide);
-    m_limit.start(int(2 * m_clock.elapsed()) + 300);
+    m_limit.start(m_settings.connectTimeout);
+}
+
+void PortInspection::conclude(Stage stage, Cause cause, const Error &error)
+{
+    m_limit.stop();
+    emit concluded(stage, cause, error);
+    dropSocket();
 }
 
 } // namespace etcdscope
