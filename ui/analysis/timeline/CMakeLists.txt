@@ -5,6 +5,8 @@ etcdscope_module(
   eventlist.h
   eventlook.cpp
   eventlook.h
+  eventmarks.cpp
+  eventmarks.h
   logbar.cpp
   logbar.h
   logdialog.cpp
@@ -21,9 +23,10 @@ etcdscope_module(
   spanchooser.h
   timeaxis.cpp
   timeaxis.h
+  timelinechartrow.cpp
+  timelinechartrow.h
   timelinecharts.cpp
   timelinecharts.h
-  timelinechartspainting.cpp
   timelinepage.cpp
   timelinepage.h
   USES

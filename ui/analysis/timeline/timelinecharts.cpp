@@ -2,29 +2,34 @@
 #include "ui/analysis/timeline/timelinecharts.h"
 
 #include "ui/analysis/timeline/eventlook.h"
+#include "ui/text/timeline/eventtext.h"
 #include "ui/widgets/accessibility/accessibility.h"
 #include "ui/widgets/accessibility/announce.h"
+#include "ui/widgets/chartline.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/style/palette.h"
 #include "ui/workspace/clocktext.h"
 
 #include <QApplication>
+#include <QFontMetrics>
 #include <QHelpEvent>
 #include <QKeyEvent>
 #include <QMenu>
 #include <QMouseEvent>
+#include <QPainter>
 #include <QToolTip>
 
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <map>
-#include <tuple>
 #include <utility>
 
 namespace etcdscope {
 
 namespace {
+
+constexpr int timelineMargin = 16;
 
 struct ChartKindFacts
 {
@@ -46,22 +51,6 @@ constexpr std::array chartKindFacts{ChartKindFacts{TimelineChart::Kind::Database
 const ChartKindFacts &factsOfChart(TimelineChart::Kind kind)
 {
     return *std::ranges::find(chartKindFacts, kind, &ChartKindFacts::kind);
-}
-
-/// The point whose span contains `time`, or else a point at most `reach` milliseconds away, or else null.
-const TimelineChart::Point *chartPointAt(const TimelineChart::Line &line, qint64 time, qint64 reach)
-{
-    const auto after = std::ranges::partition_point(
-        line.points, [time](const TimelineChart::Point &point) { return point.span.end < time; });
-    if (after != line.points.end() && after->span.begin - reach <= time)
-        return &*after;
-    return after != line.points.begin() && (after - 1)->span.end + reach >= time ? &*(after - 1) : nullptr;
-}
-
-const TimelineChart::Point *highestChartPoint(const TimelineChart::Line &line)
-{
-    return line.points.empty() ? nullptr
-                               : &*std::ranges::max_element(line.points, {}, &TimelineChart::Point::value);
 }
 
 } // namespace
@@ -142,22 +131,12 @@ void TimelineCharts::rebuild()
         const auto chart = std::ranges::find(m_excerpt->charts, kind, &TimelineChart::kind);
         if (chart == m_excerpt->charts.end() || m_rows.size() == m_maxCharts)
             continue;
-        Row row{.chart = &*chart};
-        double highest = 0;
-        for (const TimelineChart::Line &line : chart->lines) {
-            if (const auto *const peak = highestChartPoint(line);
-                peak && (!row.highest || peak->value > highest)) {
-                highest = peak->value;
-                row.highest = &line;
-            }
-        }
-        row.scale = ChartScale::fitToData(*chart, highest);
-        if (row.highest)
+        if (const TimelineChartRow row(*chart); row.hasPoints())
             m_rows.push_back(row);
     }
     for (size_t row = 0; row < m_rows.size();
          ++row) // set all titles first: chartNameColumnWidth() reads them
-        m_names[row]->setWords(EventText::titleOf(m_rows[row].chart->kind));
+        m_names[row]->setWords(EventText::titleOf(m_rows[row].kind()));
     for (size_t row = 0; row < m_names.size(); ++row) {
         MenuButton &name = *m_names[row];
         if (row >= m_rows.size()) {
@@ -170,40 +149,15 @@ void TimelineCharts::rebuild()
         name.show();
     }
     setFixedHeight(eventMarksArea().bottom() + fontMetrics().height() + 11);
-    placeMarks();
+    m_marks = EventMarks(m_excerpt, axis(), eventMarksArea(), eventMarkWidth());
     updateDescription();
-}
-
-void TimelineCharts::placeMarks()
-{
-    // Cache the severity per kind of event, because EventText::of() is too slow for thousands of events.
-    std::map<std::tuple<TimelineEvent::Kind, TimelineEvent::Source, bool>, Severity> severities;
-    const std::vector<TimelineEvent> &events = m_excerpt->events;
-    const TimeAxis line = axis();
-    const int distance = eventMarkWidth();
-    m_marks.clear();
-    for (size_t i = 0; i < events.size(); ++i) {
-        const TimelineEvent &event = events[i];
-        if (event.latest == 0)
-            continue;
-        const auto [known, isNew] = severities.try_emplace({event.kind, event.source, event.isOngoing});
-        if (isNew)
-            known->second = EventText::of(event).severity;
-        const double x = line.xOf(event.time());
-        // Nearby events share a mark. Start a new one if there is room; a mark with a count needs more room.
-        if (m_marks.empty() ||
-            x - m_marks.back().x >= distance * (m_marks.back().last > m_marks.back().first ? 1.6 : 1.2))
-            m_marks.push_back({x, i, i, known->second});
-        m_marks.back().last = i;
-        m_marks.back().severity = std::min(m_marks.back().severity, known->second);
-    }
 }
 
 void TimelineCharts::fillChartMenu(QMenu &menu, size_t row)
 {
     if (row >= m_rows.size())
         return;
-    const TimelineChart::Kind shown = m_rows[row].chart->kind;
+    const TimelineChart::Kind shown = m_rows[row].kind();
     for (const TimelineChart &chart : m_excerpt->charts) {
         addChoice(menu, EventText::titleOf(chart.kind), chart.kind == shown,
                   [this, shown, kind = chart.kind] {
@@ -232,53 +186,13 @@ const TimelineEvent *TimelineCharts::selectedEvent() const
     return found == m_excerpt->events.end() ? nullptr : &*found;
 }
 
-/// The value shown beside a chart: that of the selected event's member, else of the highest line.
-TimelineCharts::Readout TimelineCharts::readoutOf(const Row &row) const
+TimelineChartRow::Cursor TimelineCharts::chartCursor() const
 {
-    constexpr qint64 fresh = 7'000;
-    constexpr qint64 stillCurrent = 30'000;
-    const bool hasBars = row.chart->kind == TimelineChart::Kind::SlowestRequest;
-    const qint64 time = cursorTime();
-    // The newest sample holds until the next one is due.
-    const qint64 reach = std::max((m_excerpt->span.end - m_excerpt->span.begin) / maxPointsPerLine() / 2,
-                                  m_isLive && m_excerpt->span.end - time < fresh ? fresh : 0);
-    const TimelineEvent *const event = selectedEvent();
-    const bool showsPeak = time == 0 && (hasBars || !m_isLive);
-    const auto pointOf = [&](const TimelineChart::Line &line) {
-        return showsPeak   ? highestChartPoint(line)
-               : time != 0 ? chartPointAt(line, time, reach)
-                           : chartPointAt(line, m_excerpt->span.end, stillCurrent);
-    };
-    Readout readout{.line = row.highest};
-    bool isOfEvent = false;
-    for (const TimelineChart::Line &line : row.chart->lines) {
-        if (event && !hasBars && line.member == event->member) {
-            readout.line = &line;
-            isOfEvent = true;
-        }
-    }
-    readout.point = pointOf(*readout.line);
-    if (hasBars || (!readout.point && !isOfEvent)) {
-        for (const TimelineChart::Line &line : row.chart->lines) {
-            if (const auto *const point = pointOf(line);
-                point && (!readout.point || point->value > readout.point->value)) {
-                readout.line = &line;
-                readout.point = point;
-            }
-        }
-    }
-    readout.value = readout.point ? EventText::chartValueText(row.chart->kind, readout.point->value)
-                                  : QStringLiteral("–");
-    const QString member = readout.point || isOfEvent ? readout.line->member : QString();
-    if (showsPeak)
-        readout.note = member.isEmpty() ? tr("highest") : tr("highest, of %1").arg(member);
-    else if (!member.isEmpty())
-        readout.note = tr("of %1", "a member").arg(member);
-    // If the newest sample is old, as when no member answers, add its time so it does not look current.
-    if (!showsPeak && time == 0 && readout.point && m_excerpt->span.end - readout.point->span.end > fresh)
-        readout.note =
-            (readout.note + u' ' + tr("at %1", "a time").arg(momentText(readout.point->span.end))).trimmed();
-    return readout;
+    return {.span = m_excerpt->span,
+            .isLive = m_isLive,
+            .maxPointsPerLine = maxPointsPerLine(),
+            .time = cursorTime(),
+            .event = selectedEvent()};
 }
 
 void TimelineCharts::updateDescription()
@@ -292,10 +206,9 @@ void TimelineCharts::updateDescription()
         lines += momentText(cursorTime());
     else if (span.end != 0)
         lines += range;
-    for (const Row &row : m_rows) {
-        const Readout readout = readoutOf(row);
-        lines +=
-            tr("%1: %2 %3").arg(EventText::titleOf(row.chart->kind), readout.value, readout.note).trimmed();
+    for (const TimelineChartRow &row : m_rows) {
+        const TimelineChartRow::Readout readout = row.readoutAt(chartCursor());
+        lines += tr("%1: %2 %3").arg(EventText::titleOf(row.kind()), readout.value, readout.note).trimmed();
     }
     const auto addSpans = [&](const std::vector<TimeSpan> &spans, const QString &form) {
         constexpr qsizetype maxLines = 10;
@@ -311,34 +224,12 @@ void TimelineCharts::updateDescription()
     update();
 }
 
-const TimelineCharts::Mark *TimelineCharts::markAt(const QPointF &place) const
-{
-    if (m_marks.empty() || place.y() < eventMarksArea().top() || place.y() > eventMarksArea().bottom())
-        return nullptr;
-    const auto distance = [&place](const Mark &mark) { return std::abs(mark.x - place.x()); };
-    const Mark &nearest = *std::ranges::min_element(m_marks, {}, distance);
-    return distance(nearest) <= eventMarkWidth() * 0.7 ? &nearest : nullptr;
-}
-
 QString TimelineCharts::tipAt(const QPoint &place) const
 {
-    constexpr size_t maxLines = 8;
-    QStringList lines;
-    if (const Mark *const mark = markAt(place)) {
-        for (size_t i = mark->first; i <= mark->last && i < mark->first + maxLines; ++i)
-            lines += tr("%1: %2").arg(shortEventBeginText(m_excerpt->events[i]),
-                                      EventText::of(m_excerpt->events[i]).title);
-        if (mark->last >= mark->first + maxLines)
-            lines += tr("%1 more").arg(mark->last + 1 - mark->first - maxLines);
-    } else if (const auto row = size_t(place.y() / rowHeight());
-               row < m_rows.size() && place.x() >= axis().left) {
-        const TimelineChart &chart = *m_rows[row].chart;
-        for (const TimelineChart::Line &line : chart.lines) {
-            if (const auto *const point = chartPointAt(line, axis().timeAt(place.x()), 0);
-                point && chart.lines.size() > 1)
-                lines += tr("%1: %2").arg(line.member, EventText::chartValueText(chart.kind, point->value));
-        }
-    }
+    QStringList lines = m_marks.toolTipAt(place);
+    const auto row = size_t(place.y() / rowHeight());
+    if (lines.isEmpty() && row < m_rows.size() && place.x() >= axis().left)
+        lines = m_rows[row].toolTipAt(axis().timeAt(place.x()));
     return lines.join(u'\n');
 }
 
@@ -385,12 +276,8 @@ void TimelineCharts::mouseReleaseEvent(QMouseEvent *event)
     m_hoverTime = 0;
     if (const std::optional<TimeSpan> drag = std::exchange(m_drag, {})) {
         emit spanChosen({std::min(drag->begin, drag->end), std::max(drag->begin, drag->end)});
-    } else if (const Mark *const mark = markAt(event->position())) {
-        // Repeated clicks on a mark of several events cycle through these events.
-        size_t next = mark->first;
-        for (size_t i = mark->first; i < mark->last; ++i)
-            next = m_excerpt->events[i].id == m_selected ? i + 1 : next;
-        emit eventChosen(m_excerpt->events[next].id);
+    } else if (const std::optional<quint64> id = m_marks.eventAt(event->position(), m_selected)) {
+        emit eventChosen(*id);
     } else {
         emit timeChosen(axis().timeAt(event->position().x()));
     }
@@ -468,6 +355,157 @@ void TimelineCharts::keyPressEvent(QKeyEvent *event)
     default:
         QWidget::keyPressEvent(event);
     }
+}
+
+int TimelineCharts::rowHeight() const
+{
+    return 3 * fontMetrics().height() + 19;
+}
+
+int TimelineCharts::chartNameColumnWidth() const
+{
+    int needed = std::min(23 * fontMetrics().horizontalAdvance(u'0'), width() / 4);
+    for (size_t row = 0; row < m_rows.size(); ++row)
+        needed = std::max(needed, fontMetrics().horizontalAdvance(m_names[row]->text()) + 16);
+    return std::min(needed, width() / 3);
+}
+
+int TimelineCharts::eventMarkWidth() const
+{
+    return fontMetrics().height();
+}
+
+QRect TimelineCharts::eventMarksArea() const
+{
+    return {0, int(m_rows.size()) * rowHeight(), width(), fontMetrics().height() + 12};
+}
+
+TimeAxis TimelineCharts::axis() const
+{
+    const int left = chartNameColumnWidth() + 8 * fontMetrics().horizontalAdvance(u'0');
+    return {m_excerpt->span, double(left), double(std::max(width() - timelineMargin, left + 1))};
+}
+
+void TimelineCharts::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    painter.setLayoutDirection(Qt::LeftToRight); // time always runs from left to right
+    painter.fillRect(rect(), palette().base());
+    paintTimeRangeBackgrounds(painter);
+    if (cursorTime() != 0)
+        painter.fillRect(QRectF(qRound(axis().xOf(cursorTime())), 0, 1, eventMarksArea().bottom() + 4),
+                         toneText(palette(), Tone::Muted));
+    for (size_t i = 0; i < m_rows.size(); ++i) {
+        const QRect heading(timelineMargin, int(i) * rowHeight(), chartNameColumnWidth() - timelineMargin,
+                            rowHeight());
+        m_rows[i].paint(painter, *this, heading, axis(), chartCursor());
+    }
+    paintEventMarks(painter);
+    paintAxis(painter);
+    painter.fillRect(0, height() - 1, width(), 1, palette().midlight());
+    if (hasFocus())
+        painter.fillRect(0, 0, 2, height(), palette().link());
+}
+
+void TimelineCharts::paintTimeRangeBackgrounds(QPainter &painter) const
+{
+    const TimeAxis line = axis();
+    const auto band = [&](TimeSpan span, double leastWidth) {
+        const double left = line.xOf(std::min(span.begin, span.end));
+        const double width = line.xOf(std::max(span.begin, span.end)) - left;
+        const double more = std::max(leastWidth - width, 0.0);
+        return QRectF(left - more / 2, 0, width + more, eventMarksArea().bottom());
+    };
+    const auto tint = [](QColor colour, int alpha) {
+        colour.setAlpha(alpha);
+        return colour;
+    };
+    // The alarm bands are opaque: several members raise the same alarm, and translucent bands would add up.
+    for (const TimelineEvent &event : m_excerpt->events) {
+        if (event.kind == TimelineEvent::Kind::AlarmRaised && event.latest != 0)
+            painter.fillRect(band({event.time(), extentOf(event).end}, 2),
+                             toneBackground(palette(), Tone::Error));
+    }
+    painter.setFont(chartLabelFont(font()));
+    painter.setPen(toneText(palette(), Tone::Muted));
+    const auto hatch = [&](TimeSpan span, const QString &words, bool isLogged) {
+        const QBrush brush(tint(palette().color(QPalette::Mid), 170), Qt::BDiagPattern);
+        const QRectF place = band(span, 1);
+        painter.fillRect(place.adjusted(0, eventMarksArea().top(), 0, 0), brush);
+        // The label goes into the topmost hatched chart that has no quota label, or else into the Events row.
+        double wordsY = eventMarksArea().center().y();
+        for (size_t row = m_rows.size(); row-- > 0;) {
+            if (isLogged && m_rows[row].kind() == TimelineChart::Kind::SlowestRequest)
+                continue;
+            const int top = int(row) * rowHeight();
+            painter.fillRect(QRectF(place.left(), top, place.width(), rowHeight()), brush);
+            if (!m_rows[row].showsLimit())
+                wordsY = top + rowHeight() / 4.0 + 5;
+        }
+        QRectF label(0, 0, painter.fontMetrics().horizontalAdvance(words) + 8,
+                     painter.fontMetrics().height());
+        label.moveCenter({place.center().x(), wordsY});
+        if (label.width() + 2 * eventMarkWidth() <= place.width()) {
+            painter.fillRect(label, palette().base());
+            painter.drawText(label, Qt::AlignCenter, words);
+        }
+    };
+    for (const TimeSpan &span : m_excerpt->unseen)
+        hatch(span, tr("not recorded"), false);
+    for (const TimeSpan &span : m_excerpt->onlyLogged)
+        hatch(span, tr("logs only"), true);
+    if (const TimelineEvent *const event = selectedEvent(); event && event->latest != 0)
+        painter.fillRect(band(extentOf(*event), 7), tint(palette().color(QPalette::Link), 36));
+    if (m_drag)
+        painter.fillRect(band(*m_drag, 1), tint(palette().color(QPalette::Link), 64));
+}
+
+void TimelineCharts::paintEventMarks(QPainter &painter) const
+{
+    const QRect area = eventMarksArea();
+    painter.setFont(font());
+    painter.setPen(toneText(palette(), Tone::Muted));
+    painter.drawText(area.adjusted(timelineMargin, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, tr("Events"));
+    m_marks.paint(painter, *this, selectedEvent());
+}
+
+void TimelineCharts::paintAxis(QPainter &painter) const
+{
+    const TimeAxis line = axis();
+    const int top = eventMarksArea().bottom();
+    painter.fillRect(QRectF(line.left, top, line.right - line.left, 1), palette().mid());
+    if (line.span.end == 0)
+        return;
+    painter.setFont(chartLabelFont(font()));
+    const auto placeOf = [&](double x, const QString &text) {
+        const double room = painter.fontMetrics().horizontalAdvance(text) + 12;
+        return QRectF(std::min(x - room / 2, width() - room - 2), top + 4, room, fontMetrics().height() + 2);
+    };
+    const QString cursor = momentText(cursorTime());
+    const QRectF cursorPlace = cursorTime() != 0 ? placeOf(line.xOf(cursorTime()), cursor) : QRectF();
+    const QRectF nowPlace = m_isLive ? placeOf(line.right, tr("now")) : QRectF();
+    painter.setPen(toneText(palette(), Tone::Muted));
+    if (m_isLive && !nowPlace.intersects(cursorPlace))
+        painter.drawText(nowPlace, Qt::AlignCenter, tr("now"));
+    if (const QDate day = QDateTime::fromMSecsSinceEpoch(line.span.begin).date(); day != QDate::currentDate())
+        painter.drawText(QRectF(timelineMargin, top + 4, chartNameColumnWidth(), fontMetrics().height() + 2),
+                         Qt::AlignVCenter, day.toString(Qt::ISODate));
+    for (const TimeAxis::Tick &tick : line.ticks(12 * fontMetrics().horizontalAdvance(u'0'))) {
+        const QRectF place = placeOf(line.xOf(tick.time), tick.label);
+        painter.fillRect(qRound(line.xOf(tick.time)), top, 1, 4, palette().mid());
+        if (!place.intersects(cursorPlace) && !place.intersects(nowPlace))
+            painter.drawText(place, Qt::AlignCenter, tick.label);
+    }
+    if (cursorTime() == 0)
+        return;
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(palette().text());
+    painter.drawRoundedRect(cursorPlace, 3, 3);
+    painter.setPen(palette().color(QPalette::Base));
+    painter.drawText(cursorPlace, Qt::AlignCenter, cursor);
+    painter.restore();
 }
 
 } // namespace etcdscope

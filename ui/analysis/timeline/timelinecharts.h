@@ -3,9 +3,9 @@
 
 #include "core/analysis/timeline/timeline.h"
 #include "core/analysis/timeline/timelineexcerpt.h"
+#include "ui/analysis/timeline/eventmarks.h"
 #include "ui/analysis/timeline/timeaxis.h"
-#include "ui/text/cluster/chartscale.h"
-#include "ui/text/timeline/eventtext.h"
+#include "ui/analysis/timeline/timelinechartrow.h"
 
 #include <QStringList>
 #include <QWidget>
@@ -66,56 +66,28 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    struct Row
-    {
-        const TimelineChart *chart = nullptr;
-        ChartScale scale = {};
-        const TimelineChart::Line *highest = nullptr;
-    };
-    /// The value and the caption that are shown to the left of a chart.
-    struct Readout
-    {
-        const TimelineChart::Line *line = nullptr;
-        const TimelineChart::Point *point = nullptr; ///< null = no sample at that time
-        QString value = {};
-        QString note = {};
-    };
-    /// One mark for the excerpt's events `first` to `last`. Events that are close together share a mark.
-    struct Mark
-    {
-        double x = 0;
-        size_t first = 0;
-        size_t last = 0;
-        Severity severity = Severity::Note;
-    };
-
     void rebuild();
-    void placeMarks();
     void fillChartMenu(QMenu &menu, size_t row);
     void updateDescription();
     void stepToEvent(bool isForward);
     void moveCursor(qint64 time, bool extends);
     [[nodiscard]] qint64 cursorTime() const;
     [[nodiscard]] const TimelineEvent *selectedEvent() const;
-    [[nodiscard]] const Mark *markAt(const QPointF &place) const;
-    [[nodiscard]] Readout readoutOf(const Row &row) const;
+    [[nodiscard]] TimelineChartRow::Cursor chartCursor() const;
     [[nodiscard]] QString tipAt(const QPoint &place) const;
 
-    // Defined in timelinechartspainting.cpp.
     [[nodiscard]] int rowHeight() const;
     [[nodiscard]] int chartNameColumnWidth() const;
     [[nodiscard]] int eventMarkWidth() const;
     [[nodiscard]] QRect eventMarksArea() const;
     void paintTimeRangeBackgrounds(QPainter &painter) const;
-    void paintScale(QPainter &painter, const Row &row, const QRectF &plot) const;
-    void paintChart(QPainter &painter, const Row &row, int top) const;
     void paintEventMarks(QPainter &painter) const;
     void paintAxis(QPainter &painter) const;
 
     std::shared_ptr<const TimelineExcerpt> m_excerpt = std::make_shared<TimelineExcerpt>();
     std::vector<TimelineChart::Kind> m_order;
-    std::vector<Row> m_rows; // the rows hold pointers into m_excerpt
-    std::vector<Mark> m_marks;
+    std::vector<TimelineChartRow> m_rows; // the rows hold pointers into m_excerpt
+    EventMarks m_marks;
     std::vector<MenuButton *> m_names;
     size_t m_maxCharts = 4;
     bool m_isLive = false;
