@@ -55,7 +55,6 @@ etcdscope_module(
   cluster/chartscale.h
   cluster/clustermap.cpp
   cluster/clustermap.h
-  cluster/clustermaplayout.cpp
   cluster/difftext.cpp
   cluster/difftext.h
   cluster/divergencetext.cpp
