@@ -17,7 +17,6 @@ etcdscope_module(
   snapshotworkspace.h
   charts/chartgrid.cpp
   charts/chartgrid.h
-  charts/chartgridpainting.cpp
   charts/chartlegend.cpp
   charts/chartlegend.h
   diff/difflist.cpp
