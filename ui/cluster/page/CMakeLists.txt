@@ -11,8 +11,6 @@ etcdscope_module(
   clusterviews.h
   clusterworkspace.cpp
   clusterworkspace.h
-  clusterworkspacemembers.cpp
-  clusterworkspacepages.cpp
   snapshotworkspace.cpp
   snapshotworkspace.h
   charts/chartgrid.cpp
@@ -25,6 +23,8 @@ etcdscope_module(
   diff/diffpage.h
   health/findinglist.cpp
   health/findinglist.h
+  health/hashmessage.cpp
+  health/hashmessage.h
   health/healthpane.cpp
   health/healthpane.h
   health/verdictbar.cpp
@@ -53,6 +53,8 @@ etcdscope_module(
   members/memberpage.h
   members/membersheet.cpp
   members/membersheet.h
+  members/membertools.cpp
+  members/membertools.h
   members/replacememberpage.cpp
   members/replacememberpage.h
   USES

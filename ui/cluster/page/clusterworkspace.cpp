@@ -11,15 +11,16 @@
 #include "ui/cluster/page/clusterboard.h"
 #include "ui/cluster/page/clustertimeline.h"
 #include "ui/cluster/page/diff/diffpage.h"
+#include "ui/cluster/page/health/hashmessage.h"
 #include "ui/cluster/page/health/healthpane.h"
 #include "ui/cluster/page/health/verdictbar.h"
 #include "ui/cluster/page/maintenance/maintenancetools.h"
 #include "ui/cluster/page/members/memberpage.h"
-#include "ui/cluster/page/members/replacememberpage.h"
+#include "ui/cluster/page/members/membertools.h"
 #include "ui/cluster/page/snapshotworkspace.h"
+#include "ui/cluster/traffic/trafficview.h"
 #include "ui/kubernetes/objectchecktool.h"
 #include "ui/text/cluster/alerttext.h"
-#include "ui/text/cluster/hashtext.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/cluster/quorumtext.h"
 #include "ui/text/errortext.h"
@@ -28,6 +29,7 @@
 #include "ui/workspace/chosenshell.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/savepath.h"
+#include "ui/workspace/sheets/sheet.h"
 #include "ui/workspace/sheets/sheetstack.h"
 #include "ui/workspace/writetarget.h"
 
@@ -38,9 +40,9 @@
 #include <QDir>
 #include <QGuiApplication>
 #include <QHideEvent>
+#include <QJsonObject>
 #include <QKeyEvent>
 #include <QList>
-#include <QPushButton>
 #include <QShowEvent>
 #include <QStringList>
 #include <QUrl>
@@ -62,6 +64,14 @@ ClusterWorkspace::ClusterWorkspace(OpenTabs &openTabs, Session &session, Session
     setObjectName(QStringLiteral("clusterWorkspace"));
     framePage(*this, {.content = m_sheets});
     buildActions(registry);
+    m_memberTools = new MemberTools(session, *m_target, *m_sheets, m_actions, this);
+    connect(m_memberTools, &MemberTools::pageRequested, this, &ClusterWorkspace::showPage);
+    connect(m_memberTools, &MemberTools::copyRequested, this, &ClusterWorkspace::copy);
+    connect(m_memberTools, &MemberTools::messageRequested, this, &Workspace::messageRequested);
+    connect(m_memberTools, &MemberTools::changeApplied, this, [this](const MemberChange &change) {
+        const bool isGuided = m_memberTools->isReplacementPage(m_front);
+        m_awaitedPeer = change.adds() && !isGuided ? change.peerUrls.first() : QString();
+    });
     m_timeline = new ClusterTimeline(m_openTabs, session, observers, registry, *this);
     m_actions.saveReport = m_timeline->page()->reportAction();
     connect(m_timeline, &ClusterTimeline::viewRequested, this, [this] { showView(View::Timeline); });
@@ -79,7 +89,10 @@ ClusterWorkspace::ClusterWorkspace(OpenTabs &openTabs, Session &session, Session
     connect(m_target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
     connect(m_sheets, &SheetStack::sheetLeft, this, &ClusterWorkspace::focusFirst);
     connect(&m_monitor, &ClusterMonitor::changed, this, &ClusterWorkspace::refresh);
-    connect(&m_monitor, &ClusterMonitor::hashesCompared, this, &ClusterWorkspace::sayHashes);
+    connect(&m_monitor, &ClusterMonitor::hashesCompared, this, [this] {
+        updateActions();
+        HashMessage::show(m_sheets->message(), m_monitor, *m_actions.compareHashes);
+    });
     connect(&session, &Session::linkAdded, this,
             [this](Link *link) { link->setWantsLocalReads(m_actions.readLocally->isChecked()); });
     connect(&session, &Session::refreshed, this, [this] {
@@ -109,6 +122,7 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
         connect(action, &QAction::triggered, this, act);
         return action;
     };
+    const auto ask = [this](MemberChange::Kind kind) { m_memberTools->ask(kind, selected()); };
     const auto compareHashes = [this] {
         m_sheets->message().showMessage(Severity::Note, tr("Comparing hashes…"));
         m_monitor.compareHashes();
@@ -143,12 +157,13 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
     };
     m_actions = {
         .add = add("add", tr("Add Mem&ber…"), Writes,
-                   [this] { ask(isV3() && state().hasLearners() ? AddLearner : AddVoter); }),
-        .moveLeader = add("moveLeader", tr("Move &Leader…"), Writes, [this] { ask(MoveLeader); }),
-        .promote = add("promote", tr("&Promote…"), Writes, [this] { ask(Promote); }),
-        .update = add("update", tr("Up&date Peer URLs…"), Writes, [this] { ask(Update); }),
-        .replace = add("replace", tr("R&eplace Member…"), Writes, [this] { replaceMember(); }),
-        .remove = add("remove", tr("&Remove Member…"), Writes, [this] { ask(Remove); }),
+                   [this, ask] { ask(isV3() && state().hasLearners() ? AddLearner : AddVoter); }),
+        .moveLeader = add("moveLeader", tr("Move &Leader…"), Writes, [ask] { ask(MoveLeader); }),
+        .promote = add("promote", tr("&Promote…"), Writes, [ask] { ask(Promote); }),
+        .update = add("update", tr("Up&date Peer URLs…"), Writes, [ask] { ask(Update); }),
+        .replace = add("replace", tr("R&eplace Member…"), Writes,
+                       [this] { m_memberTools->replaceMember(selected()); }),
+        .remove = add("remove", tr("&Remove Member…"), Writes, [ask] { ask(Remove); }),
         .showMember = add("showMember", tr("Show &Member"), Reads, [this] { showMember(true); }),
         .copyId = addCopy("copyId", tr("Copy &ID"),
                           [](const Member &one) { return QStringList{QString::number(one.id, 16)}; }),
@@ -261,6 +276,79 @@ void ClusterWorkspace::buildViews()
     connect(verdict, &VerdictBar::notesToggled, &pane, &HealthPane::setNotesOpen);
 }
 
+void ClusterWorkspace::showMember(bool isShown)
+{
+    m_opened = isShown ? board().selected() : 0;
+    if (m_opened != 0 && !m_page) {
+        m_page = new MemberPage(m_monitor, m_actions);
+        connect(m_page, &MemberPage::copyRequested, this, &ClusterWorkspace::copy);
+    }
+    showPage(m_opened != 0 ? m_page : nullptr);
+}
+
+QWidget *ClusterWorkspace::contentOf(View view)
+{
+    ClusterBoard &members = board(); // which builds the frame of all views
+    if (view == View::Traffic && !m_traffic)
+        m_traffic = new TrafficView(m_session, m_usage, m_views);
+    return view == View::Members ? &members : view == View::Traffic ? m_traffic : m_timeline->page();
+}
+
+/// Shows m_front, or else m_view. The keyboard focus is left alone.
+void ClusterWorkspace::placeFront()
+{
+    QWidget *const content = contentOf(m_view);
+    m_views->showView(m_view, content);
+    m_sheets->setPage(m_front ? m_front : m_views);
+}
+
+/// Shows `page` in front. Null shows `view`.
+void ClusterWorkspace::showFront(QWidget *page, View view)
+{
+    m_view = view;
+    m_front = page;
+    if (page != m_page)
+        m_opened = 0;
+    placeFront();
+    if ((page || view != View::Members) && m_sheets->sheet())
+        m_sheets->sheet()->putAside();
+    refresh();
+    focusFirst();
+}
+
+void ClusterWorkspace::bringToFront(const QWidget &part)
+{
+    if (TimelinePage *const page = m_timeline->page(); page->isAncestorOf(&part) && !page->isVisible())
+        showView(View::Timeline);
+}
+
+QJsonObject ClusterWorkspace::saveState() const
+{
+    QJsonObject state;
+    if (!m_metricsText.isEmpty())
+        state[u"metrics"] = m_metricsText;
+    if (m_view != View::Members)
+        state[u"page"] = QLatin1String(m_view == View::Traffic ? "traffic" : "timeline");
+    if (const QJsonObject timeline = m_timeline->page()->saveState(); !timeline.isEmpty())
+        state[u"timeline"] = timeline;
+    return state;
+}
+
+void ClusterWorkspace::restoreState(const QJsonObject &state)
+{
+    setMetricsAddresses(state[u"metrics"].toString());
+    m_timeline->page()->restoreState(state[u"timeline"].toObject());
+    const QString page = state[u"page"].toString();
+    if (page != u"traffic" && page != u"timeline")
+        return;
+    // showView() is not used here, because it would take the keyboard focus from the visible workspace.
+    m_view = page == u"traffic" ? View::Traffic : View::Timeline;
+    m_front = nullptr;
+    if (m_views)
+        placeFront();
+    refresh();
+}
+
 const MemberState *ClusterWorkspace::selected() const
 {
     return m_board ? state().find(m_board->selected()) : nullptr;
@@ -318,12 +406,7 @@ void ClusterWorkspace::refresh()
         const QDateTime now = QDateTime::currentDateTimeUtc();
         setAlert(AlertText::of(state(), now, servesKeys), AlertText::ofForecast(state(), now));
     }
-    for (const MemberState &one : state().members) {
-        for (const QString &url : one.member.peerUrls) {
-            if (m_unlisted.contains(url))
-                m_newcomers[one.member.id] = m_unlisted.take(url);
-        }
-    }
+    m_memberTools->identifyNewMembers();
     if (!isVisible())
         return updateActions();
     board().refresh(m_usage ? m_usage->notes() : std::vector<ClusterFinding>());
@@ -349,20 +432,7 @@ void ClusterWorkspace::refresh()
         return showMember(false);
     const Link &last = *m_session.links().back();
     m_page->showMember(state(), *opened, last.api() == Api::V2 ? last.maintenance() : nullptr,
-                       startCommand(*opened));
-}
-
-QString ClusterWorkspace::startCommand(const MemberState &one) const
-{
-    if (one.reach != MemberState::Reach::NeverStarted)
-        return {};
-    const Newcomer typed = m_newcomers.value(one.member.id);
-    QUrl usual(one.member.peerUrls.value(0));
-    usual.setScheme(m_session.endpointInUse().scheme());
-    usual.setPort(2379);
-    return withMemberShellNote(MemberText::startCommand(
-        state(), one.member, typed.name.isEmpty() ? QString::number(one.member.id, 16) : typed.name,
-        typed.clientUrl.isEmpty() ? usual.toString() : typed.clientUrl));
+                       m_memberTools->startCommand(*opened));
 }
 
 void ClusterWorkspace::updateActions()
@@ -373,36 +443,7 @@ void ClusterWorkspace::updateActions()
     const std::pair nobody{!selected(), tr("Select a member on the Cluster page first.")};
     const std::pair unopened{!m_board, tr("Open the Cluster page first.")};
     const std::pair unlisted{!state().isListed, tr("The member list is unavailable.")};
-    const auto offerChange = [&](QAction *action, const QList<std::pair<bool, QString>> &more) {
-        // Add Member is in the menu bar, and needs nothing that is selected on the page.
-        const bool needsPage = action != m_actions.add || !state().isListed;
-        offer(action, QList{std::pair{needsPage && unopened.first, unopened.second},
-                            unlisted,
-                            {state().substituteId != 0, tr("All endpoints of this tab are unreachable.")},
-                            {state().leaderId == 0 && !isSilent,
-                             tr("Without a leader, the members cannot be changed.")}} +
-                          more);
-    };
-    // Without a version, the sheet would offer only a voter, which is the risky way to add a member.
-    const bool awaitsVersion =
-        isSilent && std::ranges::count(state().members, MemberState::Reach::Asking, &MemberState::reach) > 0;
-    offerChange(m_actions.add, {{awaitsVersion, tr("Waiting for the members to answer.")}});
-    offerChange(m_actions.moveLeader,
-                {v2, {state().voterCount() < 2, tr("There is no other voting member.")}});
-    offerChange(
-        m_actions.promote,
-        {v2, nobody, {selected() && !selected()->member.isLearner, tr("Only a learner can be promoted.")}});
-    offerChange(m_actions.update, {nobody});
-    offerChange(m_actions.remove, {nobody});
-    if (m_replacement && m_replacement->isUnfinished())
-        offerChange(m_actions.replace, {});
-    else
-        offerChange(m_actions.replace, {v2,
-                                        nobody,
-                                        {!state().hasLearners(), tr("This needs etcd 3.4 or newer.")},
-                                        {selected() && selected()->member.isLearner,
-                                         tr("Remove the learner, and add a new one.")},
-                                        {state().voterCount() < 2, tr("There is no other voting member.")}});
+    m_memberTools->updateActions(selected(), m_board != nullptr);
     offer(m_actions.showBoard, {{!m_front && m_view == View::Members, tr("All members are shown.")}});
     for (QAction *action : {m_actions.showMember, m_actions.copyId, m_actions.copyPeerUrl})
         offer(action, {nobody});
@@ -517,39 +558,6 @@ void ClusterWorkspace::setMetricsAddresses(const QString &text)
     m_sheets->message().dismiss();
     m_metricsText = text.simplified();
     m_monitor.setMetricsAddresses(*addresses);
-}
-
-void ClusterWorkspace::sayHashes()
-{
-    updateActions();
-    const HashCheck &check = state().hashes;
-    MessageBar &message = m_sheets->message();
-    if (check.differs())
-        return message.dismiss(); // that is a finding
-    if (!check.error)
-        return message.showMessage(
-            check.isComparable() && int(check.hashes.size()) == state().voterCount() ? Severity::Note
-                                                                                     : Severity::Warning,
-            HashText::of(state()), tr("The hashes of whole databases can differ in a healthy cluster."));
-    QList<QUrl> strangers;
-    for (const MemberState &one : state().members) {
-        if (one.isKnownToRun() && !one.member.isLearner && !m_monitor.isTrusted(one.endpoint))
-            strangers += one.endpoint;
-    }
-    if (check.error->kind != ErrorKind::Unauthenticated || strangers.isEmpty())
-        return message.showMessage(
-            Severity::Critical,
-            tr("Not every member returned its hash. %1").arg(changeFailureText(*check.error)));
-    message.showMessage(
-        Severity::Warning,
-        tr("Comparing hashes requires signing in to %1, which this connection does not include.")
-            .arg(QUrl::toStringList(strangers).join(tr(", "))));
-    connect(message.addButton(tr("Sign In There"), QStringLiteral("hashesSignIn")), &QPushButton::clicked,
-            this, [this, strangers] {
-                for (const QUrl &address : strangers)
-                    m_monitor.trust(address);
-                m_actions.compareHashes->trigger();
-            });
 }
 
 void ClusterWorkspace::showDifferingKeys()

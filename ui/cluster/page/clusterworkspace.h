@@ -7,7 +7,6 @@
 #include "ui/workspace/alertingworkspace.h"
 #include "ui/workspace/workspacespec.h"
 
-#include <QHash>
 #include <QIcon>
 #include <QJsonObject>
 #include <QWidget>
@@ -25,10 +24,9 @@ class ClusterTimeline;
 class DiffPage;
 class MaintenanceTools;
 class MemberPage;
-class MemberSheet;
+class MemberTools;
 class ObjectCheckTool;
 class OpenTabs;
-class ReplaceMemberPage;
 class SessionObservers;
 class SessionUsage;
 class SheetStack;
@@ -66,13 +64,6 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    /// What the user has typed for the command line of a new member.
-    struct Newcomer
-    {
-        QString name;
-        QString clientUrl;
-    };
-
     using View = ClusterViews::View;
 
     void buildActions(ActionRegistry &registry);
@@ -89,17 +80,12 @@ private:
     void placeFront();
     [[nodiscard]] QWidget *contentOf(View view);
     void showMember(bool isShown);
-    [[nodiscard]] QString startCommand(const MemberState &one) const;
     void takeStep(const FindingText &finding);
     void trigger(QAction *action);
     void copy(const QString &command);
     void setMetricsAddresses(const QString &text);
-    void sayHashes();
     void showDifferingKeys();
     void exportTo(const QString &suggestedName, const std::function<QByteArray()> &contents);
-    void ask(MemberChange::Kind kind);
-    void replaceMember();
-    void send(MemberSheet &sheet);
 
     OpenTabs &m_openTabs;
     Session &m_session;
@@ -108,6 +94,7 @@ private:
     WriteTarget *m_target;
     SheetStack *m_sheets;
     ClusterActions m_actions;
+    MemberTools *m_memberTools = nullptr;
     MaintenanceTools *m_tools = nullptr;
     ObjectCheckTool *m_objectCheck = nullptr;
     ClusterTimeline *m_timeline = nullptr;
@@ -117,13 +104,10 @@ private:
     ClusterBoard *m_board = nullptr;
     QWidget *m_traffic = nullptr;
     MemberPage *m_page = nullptr;
-    ReplaceMemberPage *m_replacement = nullptr;
     DiffPage *m_diff = nullptr; // made when it is needed
     quint64 m_opened = 0;       // the member whose page is in front
     QString m_metricsText;
-    QHash<QString, Newcomer> m_unlisted;  // by peer address, until the member is listed
-    QHash<quint64, Newcomer> m_newcomers; // by ID, which outlasts a change of the address
-    QString m_awaitedPeer;                // of the member whose page opens when it is listed
+    QString m_awaitedPeer; // of the member whose page opens when it is listed
 };
 
 [[nodiscard]] WorkspaceSpec clusterWorkspace();
