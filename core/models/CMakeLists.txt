@@ -5,14 +5,18 @@ etcdscope_module(
   expandedrows.h
   keytreemodel.cpp
   keytreemodel.h
-  keytreemodeldata.cpp
-  keytreemodelstaged.cpp
   markedtext.cpp
   markedtext.h
   operationlogmodel.cpp
   operationlogmodel.h
   searchresults.cpp
   searchresults.h
+  stagedlines.cpp
+  stagedlines.h
+  stagedrows.cpp
+  stagedrows.h
+  visiblerows.cpp
+  visiblerows.h
   USES
   core/base
   core/values/content

@@ -2,17 +2,15 @@
 #pragma once
 
 #include "core/keys/index/rowspan.h"
+#include "core/models/stagedrows.h"
+#include "core/models/visiblerows.h"
 
 #include <QAbstractItemModel>
-#include <QHash>
 
 #include <array>
 #include <functional>
 #include <limits>
-#include <memory>
 #include <optional>
-#include <span>
-#include <unordered_map>
 #include <vector>
 
 namespace etcdscope {
@@ -22,6 +20,7 @@ class Leases;
 class Preferences;
 class RowDetails;
 class Stage;
+class StagedLines;
 
 /// Shows a KeyIndex as a tree. The model stores no keys itself.
 ///
@@ -100,7 +99,10 @@ public:
     /// removals. With std::nullopt, dataChanged() is emitted for every changed row, and deleted rows go at
     /// once.
     void setVisibleRows(std::optional<std::vector<VisibleRange>> ranges);
-    [[nodiscard]] const std::optional<std::vector<VisibleRange>> &visibleRows() const { return m_visible; }
+    [[nodiscard]] const std::optional<std::vector<VisibleRange>> &visibleRows() const
+    {
+        return m_visible.ranges();
+    }
 
     /// Starts reading values and the end of leases for the rows on screen. Call it once. All arguments are
     /// borrowed; `leases` is null where the API has none. Without `preferences`, all formats are detected.
@@ -117,7 +119,6 @@ public:
         StagedDeletion,
         StagedCreation, ///< the row is not stored; only the stage has it
     };
-    static constexpr size_t maxStagedKeys = 2'000; ///< further new keys have no row
     [[nodiscard]] static Staged stagedIn(const Stage &stage, const QByteArray &key, bool isDirectory);
     /// Sets the function that answers MarkRole.
     void setMarks(std::function<QString(const QByteArray &key, bool isDirectory)> marks)
@@ -131,7 +132,7 @@ public:
     /// Gives rows to the new keys of the stage. Call it when the stage has changed.
     void readStage();
     /// Fits these rows to the index. Call it after the index has changed; it is cheap when nothing is to do.
-    void updateStagedRows();
+    void updateStagedRows() { m_staged.update(); }
     /// Sets the function that names a slot, and the keys in it. It gets the slot's prefix, or the full key.
     void setSlotNames(std::function<QString(const QByteArray &key, bool isDirectory)> names)
     {
@@ -171,9 +172,9 @@ private:
     void reset() override;
 
     [[nodiscard]] QModelIndex indexOfDirectory(DirectoryId directory) const;
+    [[nodiscard]] QModelIndex indexOfStaged(QByteArrayView key, bool isDirectory);
     void expose(DirectoryId directory);
     void exposeUpTo(DirectoryId directory);
-    [[nodiscard]] std::span<VisibleRange> visibleRanges();
     void tellChanged(DirectoryId directory, int first, int last, const QList<int> &roles = {});
     void tellKeysChanged(const QByteArrayList &keys);
     void tellLeaseChanged(qint64 lease);
@@ -184,39 +185,11 @@ private:
     [[nodiscard]] QVariant cell(RowRef at, const KeyIndex::Row &row, int column) const;
     /// Empty unless the row is a slot or in one.
     [[nodiscard]] QString typedName(RowRef at) const;
-
-    // --- rows of staged keys (keytreemodelstaged.cpp) ---
-    struct StagedRow
-    {
-        QByteArray key; ///< for a directory, its prefix
-        bool isDirectory = false;
-        DirectoryId directory = noDirectory;
-    };
-    struct StagedDirectory
-    {
-        DirectoryId parent = noDirectory;
-        DirectoryId stored = noDirectory; ///< the nearest directory above it that the index has
-        QByteArray prefix;
-    };
-    using StagedRows = std::vector<StagedRow>; // in byte order
-    static constexpr DirectoryId firstStagedDirectory = 0x8000'0000;
-
-    [[nodiscard]] static bool isStaged(DirectoryId directory) { return directory >= firstStagedDirectory; }
-    [[nodiscard]] int storedRows(DirectoryId directory) const;
-    [[nodiscard]] int allRows(DirectoryId directory) const;
-    /// Null for a row of the index.
-    [[nodiscard]] const StagedRow *stagedRow(RowRef at) const;
-    [[nodiscard]] std::optional<RowRef> findStaged(DirectoryId directory, QByteArrayView key) const;
-    [[nodiscard]] QModelIndex indexOfStaged(QByteArrayView key, bool isDirectory);
-    [[nodiscard]] QVariant stagedData(const QModelIndex &index, const StagedRow &row, int role) const;
-    /// Invalid while a worker decodes the value.
-    [[nodiscard]] QVariant stagedLine(const QByteArray &key) const;
-    void setStagedRows(DirectoryId directory, const StagedRows &wanted);
-    void forgetStagedIn(DirectoryId directory);
+    [[nodiscard]] QVariant stagedData(const QModelIndex &index, const StagedRows::Row &row, int role) const;
 
     KeyIndex &m_index;
     std::vector<bool> m_exposed; ///< by DirectoryId
-    std::optional<std::vector<VisibleRange>> m_visible;
+    VisibleRows m_visible;
     qint64 m_recentSince = std::numeric_limits<qint64>::max();
     std::function<bool(const QByteArray &)> m_hasDraft;
     std::function<bool(const QByteArray &)> m_hasDraftBelow;
@@ -224,15 +197,8 @@ private:
     std::function<QString(const QModelIndex &)> m_appNames;
     const Stage *m_stage = nullptr;
     std::function<QString(const QByteArray &, bool)> m_slotNames;
-    StagedRows m_newKeys;               ///< of the stage, whether or not the index has them
-    std::optional<quint64> m_stagedFor; ///< the KeyIndex::keySet() that m_stagedRows fit
-    std::unordered_map<DirectoryId, StagedRows> m_stagedRows;
-    std::unordered_map<DirectoryId, StagedDirectory> m_stagedDirectories;
-    const Preferences *m_preferences = nullptr;
-    /// The lines of the staged values that were shown. A worker writes only into the set that it was started
-    /// for.
-    std::shared_ptr<QHash<QByteArray, QVariant>> m_stagedLines;
-    DirectoryId m_nextStagedDirectory = firstStagedDirectory;
+    StagedRows m_staged;
+    StagedLines *m_stagedLines;
     RowDetails *m_details = nullptr;
     std::array<QVariant, ColumnCount> m_headers;
 
