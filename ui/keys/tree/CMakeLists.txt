@@ -9,19 +9,19 @@ etcdscope_module(
   keycellaccessible.h
   keycolumns.cpp
   keycolumns.h
+  keyrowpainting.cpp
+  keyrowpainting.h
+  keyrowsview.cpp
+  keyrowsview.h
   keyselection.cpp
   keyselection.h
   keytarget.h
   keytreeaccessible.cpp
   keytreeaccessible.h
-  keytreechains.cpp
   keytreedelegate.cpp
   keytreedelegate.h
   keytreehead.cpp
   keytreehead.h
-  keytreelayout.cpp
-  keytreenavigation.cpp
-  keytreepainting.cpp
   keytreeview.cpp
   keytreeview.h
   loadline.cpp

@@ -164,6 +164,12 @@ QAccessibleInterface *createKeyTreeAccessible(const QString &className, QObject 
     return view ? new TreeAccessible(view) : nullptr;
 }
 
+void sendForCell(QAccessibleEvent &&event, int line, int column)
+{
+    event.setChild(line * KeyTreeModel::ColumnCount + column);
+    QAccessible::updateAccessibility(&event);
+}
+
 } // namespace
 
 void installKeyTreeAccessibility()
@@ -171,24 +177,22 @@ void installKeyTreeAccessibility()
     QAccessible::installFactory(createKeyTreeAccessible); // Qt ignores a factory that it has already
 }
 
-void KeyTreeView::tellAccessibility(const QModelIndex &index, bool isFocus)
+void announceKeyRowFocus(KeyRowsView &view, const QModelIndex &index)
 {
-    const int line = QAccessible::isActive() ? lineOf(index) : -1;
+    const int line = QAccessible::isActive() ? view.lineOf(index) : -1;
+    if (line >= 0 && view.hasFocus())
+        sendForCell(QAccessibleEvent(&view, QAccessible::Focus), line, index.column());
+}
+
+void announceKeyRowExpansion(KeyRowsView &view, const QModelIndex &index)
+{
+    const int line = QAccessible::isActive() ? view.lineOf(index) : -1;
     if (line < 0)
         return;
-    const auto tell = [line, &index](QAccessibleEvent &&event) {
-        event.setChild(line * KeyTreeModel::ColumnCount + index.column());
-        QAccessible::updateAccessibility(&event);
-    };
-    if (isFocus) {
-        if (hasFocus())
-            tell(QAccessibleEvent(this, QAccessible::Focus));
-        return;
-    }
     QAccessible::State changed;
     changed.expanded = true;
     changed.collapsed = true;
-    tell(QAccessibleStateChangeEvent(this, changed));
+    sendForCell(QAccessibleStateChangeEvent(&view, changed), line, index.column());
 }
 
 } // namespace etcdscope

@@ -5,17 +5,20 @@
 #include "ui/keys/tree/keyselection.h"
 #include "ui/keys/tree/keytreeaccessible.h"
 #include "ui/keys/tree/keytreedelegate.h"
-#include "ui/keys/tree/keytreehead.h"
+#include "ui/widgets/accessibility/altgr.h"
 #include "ui/widgets/style/palette.h"
 
 #include <QApplication>
-#include <QHeaderView>
+#include <QContextMenuEvent>
+#include <QKeyEvent>
+#include <QMouseEvent>
 #include <QScopedValueRollback>
 #include <QScrollBar>
 
 #include <algorithm>
 #include <cstdlib>
 #include <deque>
+#include <utility>
 
 namespace etcdscope {
 
@@ -24,10 +27,7 @@ constexpr int mostRowsExpanded = 5'000;
 } // namespace
 
 KeyTreeView::KeyTreeView(KeyTreeModel &model, QWidget *parent)
-    : QAbstractItemView(parent)
-    , m_model(model)
-    , m_header(new KeyTreeHead(edge + indentation, this))
-    , m_selection(new KeySelection(model, this))
+    : KeyRowsView(model, parent)
 {
     installKeyTreeAccessibility();
     setObjectName(QStringLiteral("keyTree"));
@@ -41,111 +41,38 @@ KeyTreeView::KeyTreeView(KeyTreeModel &model, QWidget *parent)
     viewport()->setAttribute(Qt::WA_Hover);
     setFont(monospaceFont());
     setItemDelegate(new KeyTreeDelegate(this));
-    setModel(&model);
-    const QItemSelectionModel *const stock = selectionModel();
-    setSelectionModel(m_selection);
-    delete stock;
-    connectHeader();
-    m_settle.setSingleShot(true);
-    connect(&m_settle, &QTimer::timeout, this, &KeyTreeView::settle);
-    m_tick.setInterval(1'000);
-    connect(&m_tick, &QTimer::timeout, this, &KeyTreeView::tick);
-    connect(&model, &QAbstractItemModel::rowsRemoved, this, &KeyTreeView::rowsRemoved);
+    attachModel();
 }
 
-KeyTreeView::~KeyTreeView()
-{
-    // A view that is a window is closed by ~QWidget, and its header tells of that when this is a view no
-    // more.
-    m_header->disconnect(this);
-}
-
-// --- what is open ---
-
-bool KeyTreeView::isExpanded(const QModelIndex &index) const
-{
-    const DirectoryId directory = index.isValid() ? m_model.directoryAt(index) : noDirectory;
-    return directory != noDirectory && m_rows.isOpen(directory);
-}
-
-/// Lets m_rows know of a directory and of what it is in. False for a key.
-bool KeyTreeView::makeKnown(const QModelIndex &directory)
-{
-    if (m_model.directoryAt(directory) == noDirectory)
-        return false;
-    std::vector<QModelIndex> unknown;
-    for (QModelIndex index = directory; index.isValid() && !m_rows.isKnown(m_model.directoryAt(index));
-         index = index.parent())
-        unknown.push_back(index);
-    for (auto one = unknown.crbegin(); one != unknown.crend(); ++one)
-        m_rows.add(m_model.directoryAt(*one), m_model.rowAt(*one), m_model.rowCount(*one));
-    return true;
-}
-
-void KeyTreeView::setExpanded(const QModelIndex &index, bool expanded)
-{
-    if (!setOpen(index, expanded))
-        return;
-    if (expanded)
-        selectRevealedRows({index});
-    else
-        deselectHiddenRows();
-}
-
-/// Leaves the selection to the caller, which may open or close thousands of directories. Returns false if
-/// nothing has changed.
-bool KeyTreeView::setOpen(const QModelIndex &index, bool expanded)
-{
-    if (!index.isValid() || expanded == isExpanded(index))
-        return false;
-    const QModelIndex row = index.siblingAtColumn(0);
-    if (expanded && m_model.canFetchMore(row))
-        m_model.fetchMore(row);
-    if (!makeKnown(row))
-        return false;
-    const DirectoryId directory = m_model.directoryAt(row);
-    m_rows.setOpen(directory, expanded);
-    if (expanded && mayJoin(row)) {
-        m_rows.setJoined(directory, true);
-        viewport()->update();
-        return true;
-    }
-    scheduleDelayedItemsLayout();
-    if (expanded)
-        emit this->expanded(row);
-    else
-        emit collapsed(row);
-    tellAccessibility(row, false);
-    return true;
-}
+// --- opening and closing ---
 
 /// Lets the user open a selected folder and take a key out of it. A folder that is selected alone is only
 /// being browsed.
 void KeyTreeView::selectRevealedRows(const QModelIndexList &opened)
 {
-    if (m_selection->rowCount() < 2)
+    if (selectedKeys().rowCount() < 2)
         return;
     std::vector<ExpandedRows::Span> spans;
     for (const QModelIndex &folder : opened) {
-        if (!m_selection->holds(m_model.rowAt(folder)))
+        if (!selectedKeys().holds(keys().rowAt(folder)))
             continue;
-        for (const DirectoryId directory : m_rows.openBelow(m_model.directoryAt(folder))) {
-            if (m_rows.lineOf({directory, 0}) >= 0)
-                spans.push_back(
-                    {directory, 0, m_model.rowCount(m_model.indexOfRow(m_rows.placeOf(directory))) - 1});
+        for (const DirectoryId directory : expandedRows().openBelow(keys().directoryAt(folder))) {
+            if (expandedRows().lineOf({directory, 0}) >= 0)
+                spans.push_back({directory, 0,
+                                 keys().rowCount(keys().indexOfRow(expandedRows().placeOf(directory))) - 1});
         }
     }
     if (!spans.empty())
-        m_selection->select(spans, QItemSelectionModel::Select);
+        selectedKeys().select(spans, QItemSelectionModel::Select);
 }
 
 /// A single row stays selected, because the panel beside the tree shows it.
 void KeyTreeView::deselectHiddenRows()
 {
-    if (m_selection->rowCount() < 2)
+    if (selectedKeys().rowCount() < 2)
         return;
     const QModelIndex before = targetIndex();
-    m_selection->deselectHidden(m_rows);
+    selectedKeys().deselectHidden(expandedRows());
     if (targetIndex() != before)
         emit targetChanged(currentTarget());
 }
@@ -161,11 +88,11 @@ bool KeyTreeView::expandAllBelow()
         waiting.pop_front();
         if (setOpen(index, true))
             opened += index;
-        const int count = m_model.rowCount(index);
+        const int count = keys().rowCount(index);
         rows += count;
         for (int row = 0; row < std::min(count, mostRowsExpanded); ++row) {
-            const QModelIndex child = m_model.index(row, 0, index);
-            if (m_model.hasChildren(child))
+            const QModelIndex child = keys().index(row, 0, index);
+            if (keys().hasChildren(child))
                 waiting.push_back(child);
         }
     }
@@ -176,33 +103,30 @@ bool KeyTreeView::expandAllBelow()
 void KeyTreeView::collapseAll(const QModelIndex &top)
 {
     const std::vector<DirectoryId> open =
-        m_rows.openBelow(top.isValid() ? m_model.directoryAt(top) : rootDirectory);
+        expandedRows().openBelow(top.isValid() ? keys().directoryAt(top) : rootDirectory);
     for (auto directory = open.crbegin(); directory != open.crend(); ++directory) {
         if (*directory != rootDirectory)
-            setOpen(m_model.indexOfRow(m_rows.placeOf(*directory)), false);
+            setOpen(keys().indexOfRow(expandedRows().placeOf(*directory)), false);
     }
     deselectHiddenRows();
 }
 
-// --- rows and keys ---
-
 QByteArrayList KeyTreeView::openDirectories(qsizetype most) const
 {
     QByteArrayList prefixes;
-    for (const DirectoryId directory : m_rows.openBelow(rootDirectory)) {
+    for (const DirectoryId directory : expandedRows().openBelow(rootDirectory)) {
         if (prefixes.size() == most)
             break;
         if (directory != rootDirectory)
-            prefixes +=
-                m_model.indexOfRow(m_rows.placeOf(directory)).data(KeyTreeModel::KeyBytesRole).toByteArray();
+            prefixes += keys()
+                            .indexOfRow(expandedRows().placeOf(directory))
+                            .data(KeyTreeModel::KeyBytesRole)
+                            .toByteArray();
     }
     return prefixes;
 }
 
-int KeyTreeView::lineOf(const QModelIndex &index) const
-{
-    return index.isValid() ? m_rows.lineOf(m_model.rowAt(index)) : -1;
-}
+// --- rows and keys ---
 
 /// The line of a row or, when it is in a collapsed directory, of what is shown of that.
 int KeyTreeView::nearestLine(QModelIndex index) const
@@ -211,20 +135,6 @@ int KeyTreeView::nearestLine(QModelIndex index) const
     for (; index.isValid() && line < 0; index = index.parent())
         line = lineOf(index);
     return line;
-}
-
-QModelIndex KeyTreeView::indexOnLine(int line, int column) const
-{
-    const RowRef row = m_rows.rowAt(line);
-    return row.directory != noDirectory ? m_model.indexOfRow(row, column) : QModelIndex();
-}
-
-int KeyTreeView::levelOf(const QModelIndex &index) const
-{
-    int level = 0;
-    for (QModelIndex above = index.parent(); above.isValid(); above = above.parent())
-        level += m_rows.isJoined(m_model.directoryAt(above)) ? 0 : 1;
-    return level;
 }
 
 KeyTarget KeyTreeView::targetAt(const QModelIndex &index) const
@@ -243,20 +153,20 @@ KeyTarget KeyTreeView::targetAt(const QModelIndex &index) const
 
 QModelIndex KeyTreeView::targetIndex() const
 {
-    if (!m_selection->hasSelection())
+    if (!selectedKeys().hasSelection())
         return {};
-    if (m_selection->holds(m_model.rowAt(currentIndex())))
+    if (selectedKeys().holds(keys().rowAt(currentIndex())))
         return currentIndex();
     const int line = nearestLine(currentIndex());
-    const auto distanceTo = [this, line](RowRef row) { return std::abs(m_rows.lineOf(row) - line); };
+    const auto distanceTo = [this, line](RowRef row) { return std::abs(expandedRows().lineOf(row) - line); };
     std::optional<RowRef> nearest;
-    for (const ExpandedRows::Span &span : m_selection->spans()) {
+    for (const ExpandedRows::Span &span : selectedKeys().spans()) {
         for (const RowRef end : {RowRef{span.directory, span.first}, RowRef{span.directory, span.last}}) {
             if (!nearest || distanceTo(end) < distanceTo(*nearest))
                 nearest = end;
         }
     }
-    return nearest ? innermostOnLine(m_model.indexOfRow(*nearest)) : QModelIndex();
+    return nearest ? innermostOnLine(keys().indexOfRow(*nearest)) : QModelIndex();
 }
 
 KeyTarget KeyTreeView::currentTarget() const
@@ -264,26 +174,280 @@ KeyTarget KeyTreeView::currentTarget() const
     return targetAt(targetIndex());
 }
 
+// --- going to a row ---
+
 bool KeyTreeView::reveal(const QByteArray &key, bool names)
 {
-    QModelIndex index = names ? m_model.indexOfDirectory(key) : m_model.indexOf(key);
+    QModelIndex index = names ? keys().indexOfDirectory(key) : keys().indexOf(key);
     if (!index.isValid())
-        index = names ? m_model.indexOf(key) : m_model.indexOfDirectory(key);
+        index = names ? keys().indexOf(key) : keys().indexOfDirectory(key);
     const bool isNameOnly = !names && index.isValid() && index.data(KeyTreeModel::IsDirectoryRole).toBool() &&
                             !index.data(KeyTreeModel::IsExplicitRole).toBool();
     if (!index.isValid() || isNameOnly)
         return false;
     for (QModelIndex above = index.parent(); above.isValid(); above = above.parent())
         setExpanded(above, true);
-    if (const DirectoryId directory = m_model.directoryAt(index);
-        directory != noDirectory && m_rows.isJoined(directory)) {
-        m_rows.setJoined(directory, false); // else the innermost directory of its line would be chosen
-        scheduleDelayedItemsLayout();
-    }
+    unjoin(index); // else the innermost directory of its line would be chosen
     const bool onScreen = viewport()->rect().contains(visualRect(index));
     goTo(index, Reach::Only);
     scrollTo(index, onScreen ? EnsureVisible : PositionAtCenter);
     return true;
+}
+
+void KeyTreeView::goTo(const QModelIndex &row, Reach reach)
+{
+    using Model = QItemSelectionModel;
+    const QModelIndex index = innermostOnLine(row);
+    if (!index.isValid())
+        return;
+    const bool wasCurrent = index == currentIndex();
+    const QModelIndex formerTarget = targetIndex();
+    if (reach == Reach::Toggle || reach == Reach::ExtendMore)
+        selectedKeys().deselectHidden(expandedRows());
+    const QScopedValueRollback guard(m_extending, reach == Reach::Extend || reach == Reach::ExtendMore);
+    switch (reach) {
+    case Reach::Only:
+        selectedKeys().setCurrentIndex(index, Model::ClearAndSelect | Model::Rows);
+        break;
+    case Reach::Move:
+        selectedKeys().setCurrentIndex(index, Model::NoUpdate);
+        break;
+    case Reach::Toggle:
+        if (selectedKeys().holds(keys().rowAt(index)))
+            selectedKeys().deselect(index);
+        else
+            selectedKeys().select(index, Model::Select | Model::Rows);
+        selectedKeys().setCurrentIndex(index, Model::NoUpdate);
+        break;
+    case Reach::Extend:
+    case Reach::ExtendMore:
+        if (!m_anchor.isValid())
+            m_anchor = currentIndex();
+        selectLines(nearestLine(m_anchor), nearestLine(index),
+                    reach == Reach::Extend ? Model::ClearAndSelect : Model::Select);
+        selectedKeys().setCurrentIndex(index, Model::NoUpdate);
+        break;
+    }
+    if (!m_extending)
+        m_anchor = index;
+    if (wasCurrent && targetIndex() != formerTarget) // otherwise currentChanged() has emitted it
+        emit targetChanged(currentTarget());
+}
+
+void KeyTreeView::selectRows(const QList<KeyTarget> &rows)
+{
+    std::vector<ExpandedRows::Span> spans;
+    for (const KeyTarget &row : rows) {
+        const QModelIndex index =
+            row.isDirectory() ? keys().indexOfDirectory(row.bytes) : keys().indexOf(row.bytes);
+        for (QModelIndex above = index.parent(); above.isValid(); above = above.parent())
+            setExpanded(above, true);
+        if (index.isValid())
+            spans.push_back({keys().rowAt(index).directory, index.row(), index.row()});
+    }
+    if (!spans.empty())
+        selectedKeys().select(spans, QItemSelectionModel::ClearAndSelect);
+}
+
+void KeyTreeView::selectNeighbour()
+{
+    const auto isGoing = [](const QModelIndex &row) { return row.data(KeyTreeModel::GoingRole).toBool(); };
+    // If the deleted row has been removed already, a row beside it has become the current one.
+    if (!selectedKeys().hasSelection() && !isGoing(currentIndex()))
+        return goTo(currentIndex(), Reach::Only);
+    for (QModelIndex gone = currentIndex(); gone.isValid(); gone = gone.parent()) {
+        for (const int step : {1, -1}) {
+            QModelIndex row = gone.siblingAtRow(gone.row() + step);
+            while (isGoing(row))
+                row = row.siblingAtRow(row.row() + step);
+            if (row.isValid())
+                return goTo(row, Reach::Only);
+        }
+        if (gone.parent().data(KeyTreeModel::IsExplicitRole).toBool()) // a v2 directory outlasts its keys
+            return goTo(gone.parent(), Reach::Only);
+    }
+}
+
+void KeyTreeView::selectLines(int from, int to, QItemSelectionModel::SelectionFlags command)
+{
+    const auto [first, last] = std::minmax(from < 0 ? to : from, to);
+    selectedKeys().select(expandedRows().spans(first, last), command);
+}
+
+void KeyTreeView::selectAll()
+{
+    selectLines(0, lineCount() - 1, QItemSelectionModel::ClearAndSelect);
+}
+
+void KeyTreeView::setSelection(const QRect &rect, QItemSelectionModel::SelectionFlags command)
+{
+    const QRect area = rect.normalized();
+    selectLines(std::max(lineAt(area.top()), 0), lineAt(area.bottom()), command);
+}
+
+QItemSelectionModel::SelectionFlags KeyTreeView::selectionCommand(const QModelIndex &index,
+                                                                  const QEvent *) const
+{
+    // Only asked for by setCurrentIndex(). Which keys happen to be down, Ctrl of a shortcut, does not matter.
+    return index.isValid() ? QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows
+                           : QItemSelectionModel::SelectionFlags(QItemSelectionModel::NoUpdate);
+}
+
+KeyTreeView::Reach KeyTreeView::reachOf(Qt::KeyboardModifiers modifiers)
+{
+    const bool shift = modifiers & Qt::ShiftModifier;
+    const bool control = modifiers & Qt::ControlModifier;
+    if (shift)
+        return control ? Reach::ExtendMore : Reach::Extend;
+    return control ? Reach::Toggle : Reach::Only;
+}
+
+void KeyTreeView::activate(const QModelIndex &index)
+{
+    const KeyTarget target = targetAt(index);
+    if (target.isDirectory())
+        setExpanded(index, !isExpanded(index));
+    else if (target.isKey())
+        emit keyActivated(target.bytes);
+}
+
+// --- keyboard ---
+
+QModelIndex KeyTreeView::moveCursor(CursorAction action, Qt::KeyboardModifiers)
+{
+    const int last = lineCount() - 1;
+    const int current = nearestLine(currentIndex());
+    if (current < 0)
+        return indexOnLine(action == MoveEnd ? last : 0);
+    // One line of what was seen stays on screen.
+    const int page = std::max(viewport()->height() / rowHeight() - 1, 1);
+    int line = current;
+    switch (action) {
+    case MoveUp:
+    case MovePrevious:
+        line = current - 1;
+        break;
+    case MoveDown:
+    case MoveNext:
+        line = current + 1;
+        break;
+    case MovePageUp:
+        line = current - page;
+        break;
+    case MovePageDown:
+        line = current + page;
+        break;
+    case MoveHome:
+        line = 0;
+        break;
+    case MoveEnd:
+        line = last;
+        break;
+    case MoveLeft:
+    case MoveRight:
+        break;
+    }
+    return indexOnLine(std::clamp(line, 0, last));
+}
+
+std::optional<QAbstractItemView::CursorAction> KeyTreeView::moveOf(const QKeyEvent &event) const
+{
+    switch (event.key()) {
+    case Qt::Key_Up:
+        return MoveUp;
+    case Qt::Key_Down:
+        return MoveDown;
+    case Qt::Key_PageUp:
+        return MovePageUp;
+    case Qt::Key_PageDown:
+        return MovePageDown;
+    case Qt::Key_Home:
+        return MoveHome;
+    case Qt::Key_End:
+        return MoveEnd;
+    default:
+        return std::nullopt;
+    }
+}
+
+void KeyTreeView::keyPressEvent(QKeyEvent *event)
+{
+    const QScopedValueRollback stepping(m_isStepping, true);
+    if (typesWithAltGr(*event)) {
+        keyboardSearch(event->text());
+        return;
+    }
+    if (event->modifiers() & (Qt::AltModifier | Qt::MetaModifier)) {
+        event->ignore();
+        return;
+    }
+    if (const std::optional<CursorAction> action = moveOf(*event)) {
+        const Reach reach = reachOf(event->modifiers());
+        goTo(moveCursor(*action, event->modifiers()), reach == Reach::Toggle ? Reach::Move : reach);
+        return;
+    }
+    // Amid a word that is being typed signs and spaces belong to it.
+    const bool isTyping = m_sinceTyped.isValid() && !event->text().isEmpty() &&
+                          event->text().front().isPrint() &&
+                          m_sinceTyped.elapsed() <= QApplication::keyboardInputInterval() &&
+                          !(event->modifiers() & Qt::ControlModifier);
+    if (isTyping)
+        keyboardSearch(event->text());
+    else if (!currentIndex().isValid() || !handleTreeKey(*event))
+        QAbstractItemView::keyPressEvent(event); // searching by typing, among others
+}
+
+bool KeyTreeView::handleTreeKey(const QKeyEvent &event)
+{
+    const QModelIndex current = currentIndex();
+    const Qt::KeyboardModifiers modifiers = event.modifiers() & ~Qt::KeypadModifier;
+    const auto goSideways = [this](const QModelIndex &row, int scroll) {
+        if (row.isValid())
+            goTo(row, Reach::Only);
+        else
+            horizontalScrollBar()->setValue(horizontalScrollBar()->value() + scroll);
+    };
+    int key = event.key();
+    if (isRightToLeft() && (key == Qt::Key_Left || key == Qt::Key_Right))
+        key = key == Qt::Key_Left ? Qt::Key_Right : Qt::Key_Left;
+    switch (key) {
+    case Qt::Key_Return:
+    case Qt::Key_Enter:
+        if (modifiers != Qt::NoModifier)
+            return false;
+        if (current != targetIndex())
+            goTo(current, Reach::Only);
+        activate(current);
+        return true;
+    case Qt::Key_Left:
+        if (isExpanded(current))
+            collapse(current);
+        else
+            goSideways(outermostOnLine(current).parent(), -indentation);
+        return true;
+    case Qt::Key_Right:
+        if (isExpanded(current))
+            goTo(keys().index(0, 0, current), Reach::Only);
+        else if (keys().hasChildren(current))
+            expand(current);
+        else
+            goSideways({}, indentation);
+        return true;
+    case Qt::Key_Plus:
+        expand(current);
+        return true;
+    case Qt::Key_Minus:
+        collapse(current);
+        return true;
+    case Qt::Key_Asterisk:
+        expandAllBelow();
+        return true;
+    case Qt::Key_Space:
+        goTo(indexOnLine(nearestLine(current)), reachOf(modifiers));
+        return true;
+    default:
+        return false;
+    }
 }
 
 void KeyTreeView::keyboardSearch(const QString &text)
@@ -299,98 +463,101 @@ void KeyTreeView::keyboardSearch(const QString &text)
     if (const QModelIndex next = start.siblingAtRow(start.row() + 1); repeated && next.isValid())
         start = next; // the same letter again goes on to the next row with it
     const QModelIndex found =
-        m_model.findByLabelPrefix(start, (repeated ? m_typed.first(1) : m_typed).toUtf8());
+        keys().findByLabelPrefix(start, (repeated ? m_typed.first(1) : m_typed).toUtf8());
     if (found.isValid())
         goTo(found, Reach::Only);
+}
+
+// --- mouse ---
+
+void KeyTreeView::mousePressEvent(QMouseEvent *event)
+{
+    if (event->button() == Qt::MiddleButton) {
+        const KeyTarget target =
+            targetAt(indexAt(event->position().toPoint()).siblingAtColumn(KeyTreeModel::NameColumn));
+        if (target.isKey())
+            emit tabRequested(target.bytes);
+    }
+    if (event->button() != Qt::LeftButton)
+        return; // the menu chooses its row by itself
+    executeDelayedItemsLayout();
+    const QPoint place = event->position().toPoint();
+    const QModelIndex row = indexAt(place).siblingAtColumn(KeyTreeModel::NameColumn);
+    m_press.reset();
+    if (row.isValid() && branchRect(row).contains(place)) {
+        setExpanded(row, !isExpanded(row));
+    } else if (row.isValid()) {
+        m_press = Press{.place = place, .reach = reachOf(event->modifiers())};
+        if (selectedKeys().holds(keys().rowAt(row))) // the user may want to drag the whole selection
+            m_press->waitingRow = row;
+        else
+            goTo(row, m_press->reach);
+    } else {
+        goTo(targetIndex(), Reach::Only);
+    }
+}
+
+/// Dragging selects nothing, because rows come and go under the pointer.
+void KeyTreeView::mouseMoveEvent(QMouseEvent *event)
+{
+    if (!m_press || !event->buttons().testFlag(Qt::LeftButton) ||
+        (event->position().toPoint() - m_press->place).manhattanLength() < QApplication::startDragDistance())
+        return;
+    m_press.reset();
+    emit dragRequested();
+}
+
+void KeyTreeView::mouseReleaseEvent(QMouseEvent *)
+{
+    const std::optional<Press> press = std::exchange(m_press, std::nullopt);
+    if (!press)
+        return;
+    if (const QModelIndex row = press->waitingRow; row.isValid())
+        goTo(row, press->reach);
+    emit clicked(currentIndex());
+}
+
+void KeyTreeView::mouseDoubleClickEvent(QMouseEvent *event)
+{
+    const QPoint place = event->position().toPoint();
+    const QModelIndex row = indexAt(place).siblingAtColumn(KeyTreeModel::NameColumn);
+    const bool isPlain = event->button() == Qt::LeftButton && event->modifiers() == Qt::NoModifier;
+    if (isPlain && row.isValid() && row == currentIndex() && !branchRect(row).contains(place))
+        activate(row);
+    else
+        mousePressEvent(event); // the second of two quick clicks
+}
+
+void KeyTreeView::contextMenuEvent(QContextMenuEvent *event)
+{
+    QPoint place = event->globalPos();
+    if (event->reason() == QContextMenuEvent::Keyboard) {
+        const QModelIndex current = currentIndex();
+        if (current.isValid())
+            scrollTo(current);
+        const QRect row = visualRect(current);
+        place = viewport()->mapToGlobal(row.isValid() ? row.bottomLeft() : QPoint(8, 8));
+    } else if (const QModelIndex under = indexAt(event->pos()).siblingAtColumn(KeyTreeModel::NameColumn);
+               under.isValid()) {
+        goTo(under, selectedKeys().holds(keys().rowAt(under)) ? Reach::Move : Reach::Only);
+    } else {
+        return emit emptySpaceMenuRequested(place);
+    }
+    emit menuRequested(place);
 }
 
 // --- the model changes ---
 
 void KeyTreeView::reset()
 {
-    m_rows.reset(m_model.rowCount());
     m_anchor = QPersistentModelIndex();
-    m_offset = 0;
-    m_joins = false;
-    QAbstractItemView::reset();
-    scheduleDelayedItemsLayout();
-}
-
-void KeyTreeView::rowsInserted(const QModelIndex &parent, int first, int last)
-{
-    const DirectoryId directory = m_model.directoryAt(parent);
-    const bool wasJoined = m_rows.isJoined(directory);
-    m_selection->rowsInserted(parent, first, last);
-    m_rows.insertRows(directory, first, last);
-    if (wasJoined)
-        separate(parent, first == 0 ? last + 1 : 0);
-    // At the very top new rows are welcome to push the others down.
-    const int line = m_rows.lineOf({directory, first});
-    if (line >= 0 && m_offset > 0 && line <= m_offset / m_rowHeight)
-        setOffset(m_offset + (last - first + 1) * m_rowHeight);
-    if (maySettle())
-        scheduleDelayedItemsLayout();
+    KeyRowsView::reset();
 }
 
 void KeyTreeView::rowsAboutToBeRemoved(const QModelIndex &parent, int first, int last)
 {
     const QScopedValueRollback guard(m_removing, true);
-    m_selection->rowsAboutToBeRemoved(parent, first, last);
-    QAbstractItemView::rowsAboutToBeRemoved(parent, first, last);
-}
-
-void KeyTreeView::rowsRemoved(const QModelIndex &parent, int first, int last)
-{
-    const DirectoryId directory = m_model.directoryAt(parent);
-    const int before = m_rows.lineCount();
-    const int line = m_rows.lineOf({directory, first});
-    m_selection->rowsRemoved(parent, first, last);
-    m_rows.removeRows(directory, first, last);
-    const int gone = before - m_rows.lineCount();
-    if (m_offset > 0 && gone > 0 && line <= m_offset / m_rowHeight) {
-        // The first row on screen that is left keeps its place; when none is, what came next is shown.
-        const int below = (line + gone) * m_rowHeight - m_offset;
-        setOffset(below < viewport()->height() ? m_offset - gone * m_rowHeight : line * m_rowHeight);
-    }
-    if (maySettle())
-        scheduleDelayedItemsLayout();
-}
-
-void KeyTreeView::dataChanged(const QModelIndex &topLeft, const QModelIndex &bottomRight,
-                              const QList<int> &roles)
-{
-    // Other rows than these may be between the two lines; painting them does no harm.
-    const int first = lineOf(topLeft);
-    const int last = lineOf(bottomRight);
-    // Values that were read for the rows on screen are few, and the user waits for them.
-    const bool isAwaited = roles.contains(KeyTreeModel::ValueRole);
-    if (first >= 0 && first <= lastLineOnScreen() && last >= lineAt(0) && (isAwaited || maySettle()))
-        viewport()->update(0, std::max(topOfLine(first), 0), viewport()->width(),
-                           std::min(topOfLine(last + 1), viewport()->height()) -
-                               std::max(topOfLine(first), 0));
-}
-
-/// Whether a change of the model may be shown at once. When many come it is shown a little later with all
-/// others: painting costs many times what the changes do.
-bool KeyTreeView::maySettle()
-{
-    if (m_settle.isActive())
-        return false;
-    // Directories are joined once all keys are there. Until then, painting delays the rest of them.
-    const int interval = m_joins ? settleInterval : 3 * settleInterval;
-    if (!m_sinceSettled.isValid() || m_sinceSettled.elapsed() >= interval) {
-        m_sinceSettled.start();
-        return true;
-    }
-    m_settle.start(int(interval - m_sinceSettled.elapsed()));
-    return false;
-}
-
-void KeyTreeView::settle()
-{
-    m_settle.stop();
-    m_sinceSettled.start();
-    scheduleDelayedItemsLayout();
+    KeyRowsView::rowsAboutToBeRemoved(parent, first, last);
 }
 
 void KeyTreeView::currentChanged(const QModelIndex &current, const QModelIndex &previous)
@@ -401,13 +568,8 @@ void KeyTreeView::currentChanged(const QModelIndex &current, const QModelIndex &
     if (!m_extending)
         m_anchor = current;
     QAbstractItemView::currentChanged(current, previous);
-    tellAccessibility(current, true);
+    announceKeyRowFocus(*this, current);
     emit targetChanged(currentTarget());
-}
-
-void KeyTreeView::selectionChanged(const QItemSelection &, const QItemSelection &)
-{
-    viewport()->update();
 }
 
 } // namespace etcdscope
