@@ -1,10 +1,12 @@
 etcdscope_module(
   OPTIMISATION low
   SOURCES
+  applabels.cpp
+  applabels.h
   keybrowser.cpp
   keybrowser.h
-  keybrowserresults.cpp
-  keybrowsersearch.cpp
+  listbuttons.cpp
+  listbuttons.h
   nokeysnotice.cpp
   nokeysnotice.h
   results/backtoresults.cpp
@@ -15,6 +17,8 @@ etcdscope_module(
   results/conditionmodel.h
   results/layoutbuttons.cpp
   results/layoutbuttons.h
+  results/listedresults.cpp
+  results/listedresults.h
   results/matchmodel.cpp
   results/matchmodel.h
   results/namecopier.cpp
@@ -45,8 +49,12 @@ etcdscope_module(
   search/resultcolumns.h
   search/searchbar.cpp
   search/searchbar.h
+  search/searchentry.cpp
+  search/searchentry.h
   search/searchnote.cpp
   search/searchnote.h
+  treeupdater.cpp
+  treeupdater.h
   USES
   core/base
   core/values/content

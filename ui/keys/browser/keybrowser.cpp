@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/browser/keybrowser.h"
 
-#include "core/apps/definitions/apps.h"
 #include "core/edit/writes/keyspace.h"
-#include "core/keys/query/keybatches.h"
 #include "core/models/keytreemodel.h"
 #include "core/models/searchresults.h"
 #include "core/values/preferences/preferences.h"
+#include "ui/keys/browser/applabels.h"
+#include "ui/keys/browser/listbuttons.h"
 #include "ui/keys/browser/nokeysnotice.h"
 #include "ui/keys/browser/results/layoutbuttons.h"
+#include "ui/keys/browser/results/listedresults.h"
 #include "ui/keys/browser/results/matchmodel.h"
 #include "ui/keys/browser/results/querypage.h"
 #include "ui/keys/browser/results/querystatus.h"
@@ -17,7 +18,9 @@
 #include "ui/keys/browser/search/conditionsearch.h"
 #include "ui/keys/browser/search/exactrow.h"
 #include "ui/keys/browser/search/searchbar.h"
+#include "ui/keys/browser/search/searchentry.h"
 #include "ui/keys/browser/search/searchnote.h"
+#include "ui/keys/browser/treeupdater.h"
 #include "ui/keys/tree/directoryopener.h"
 #include "ui/keys/tree/hiddenkeys.h"
 #include "ui/keys/tree/keycolumns.h"
@@ -32,15 +35,13 @@
 #include "ui/widgets/layout/pagestack.h"
 #include "ui/widgets/lists/emptyview.h"
 #include "ui/widgets/lists/listandpage.h"
-#include "ui/widgets/menubutton.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/style/glyphs.h"
-#include "ui/workspace/actionregistry.h"
 #include "ui/workspace/environmentlook.h"
 #include "ui/workspace/pageframe.h"
 
 #include <QApplication>
 #include <QHeaderView>
+#include <QKeyEvent>
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QTreeView>
@@ -54,8 +55,8 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int goingTime = 1'200; // milliseconds a deleted row is still seen
-constexpr int matchIndent = 8;   // as far in as the title of the column
+constexpr int matchIndent = 8;             // as far in as the title of the column
+constexpr int leastWidthForLayout = 1'100; // in pixels; a narrower window hides "Group by" and "Columns"
 
 } // namespace
 
@@ -95,6 +96,24 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
     connect(&keys.preferences(), &Preferences::changed, m_tree->viewport(), qOverload<>(&QWidget::update));
     sizeColumns(*m_tree, m_tree->header(), features);
     buildLayout();
+    m_entry = new SearchEntry({.keys = keys,
+                               .search = *m_search,
+                               .exact = *m_exact,
+                               .found = *m_found,
+                               .matches = *m_matches,
+                               .conditions = *m_conditions,
+                               .queryPage = *m_queryPage,
+                               .tree = *m_tree},
+                              this);
+    m_results = new ListedResults({.keys = keys,
+                                   .search = *m_search,
+                                   .found = *m_found,
+                                   .matches = *m_matches,
+                                   .conditions = *m_conditions,
+                                   .queryPage = *m_queryPage,
+                                   .stack = *m_stack,
+                                   .bar = *m_bar},
+                                  this);
     connectSearch();
     connectResults();
     connect(m_tree, &KeyTreeView::targetChanged, this, [this] {
@@ -133,15 +152,20 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
         connect(m_hidden, &HiddenKeys::left, this, &KeyBrowser::focusList);
     }
     connectFeed();
-    connectApps(present);
+    auto *const apps = new AppLabels(
+        keys, present, *m_tree, [this] { return currentTarget().bytes; }, this);
+    connect(this, &KeyBrowser::targetChanged, apps, &AppLabels::recognizeSoon);
     updatePage();
 }
 
 KeyBrowser::~KeyBrowser()
 {
-    m_queryPage->table().disconnect(this);
+    for (const ResultTable *const table : {m_matches, &m_queryPage->table()}) {
+        table->disconnect(this);
+        table->disconnect(m_results);
+        table->disconnect(m_entry);
+    }
     m_queryPage->disconnect(this);
-    m_matches->disconnect(this);
     delete m_matches;
     delete m_queryPage; // before its search
     delete m_tree;      // before its model
@@ -184,28 +208,7 @@ void KeyBrowser::buildLayout()
 
 void KeyBrowser::setHeadActions(QAction &create, const QList<QAction *> &more)
 {
-    m_listButtons = new QWidget(this);
-    auto *const newKey = new QToolButton(m_listButtons);
-    newKey->setObjectName(QStringLiteral("browserNewKey"));
-    newKey->setAccessibleName(ActionRegistry::plainTextOf(&create));
-    newKey->setIcon(glyphIcon(Glyph::Add));
-    newKey->setAutoRaise(true);
-    newKey->setFocusPolicy(Qt::TabFocus);
-    const auto follow = [newKey, action = &create] {
-        newKey->setEnabled(action->isEnabled());
-        newKey->setToolTip(action->toolTip());
-    };
-    connect(&create, &QAction::changed, newKey, follow);
-    connect(newKey, &QToolButton::clicked, &create, &QAction::trigger);
-    follow();
-
-    const auto fill = [more](QMenu &menu) {
-        menu.setToolTipsVisible(true); // why something is not available
-        menu.addActions(more);
-    };
-    QHBoxLayout *const row = newRow(m_listButtons, 4);
-    row->addWidget(newKey);
-    row->addWidget(newMoreMenuButton(QStringLiteral("browserMore"), tr("List actions"), fill, m_listButtons));
+    m_listButtons = newListButtons(create, more, tr("List actions"), this);
     m_head->addWidget(m_listButtons);
 }
 
@@ -214,93 +217,60 @@ void KeyBrowser::setApiSwitch(QWidget &choice)
     m_head->insertWidget(0, &choice);
 }
 
-void KeyBrowser::connectApps(KeySpace *present)
+void KeyBrowser::connectSearch()
 {
-    Apps &apps = Apps::of(m_keys);
-    if (present) { // a past revision has preferences of its own
-        const Apps &now = Apps::of(*present);
-        apps.setIgnored({}, now.isIgnored({}));
-        for (const AppInstallation &one : now.recognized())
-            apps.setIgnored(one.root, now.isIgnored(one.root));
-    }
-    // In a chain of joined folders, the app's own folder may be an outer one.
-    m_model->setAppNames([this](const QModelIndex &row) {
-        const auto app = Apps::of(m_keys).at(row.data(KeyTreeModel::KeyBytesRole).toByteArray());
-        return app && app->root.startsWith(
-                          m_tree->outermostOnLine(row).data(KeyTreeModel::KeyBytesRole).toByteArray())
-                   ? app->definition->name
-                   : QString();
+    connect(m_search, &SearchBar::changed, this, [this] {
+        updatePage();
+        m_entry->resume();
     });
-    connect(&apps, &Apps::installationsChanged, m_tree->viewport(), qOverload<>(&QWidget::update));
-    auto *const rest = new QTimer(this); // walking through the tree reads nothing
-    rest->setSingleShot(true);
-    rest->setInterval(250);
-    connect(this, &KeyBrowser::targetChanged, rest, qOverload<>(&QTimer::start));
-    connect(m_tree, &KeyTreeView::targetChanged, rest, qOverload<>(&QTimer::start));
-    connect(rest, &QTimer::timeout, &apps,
-            [this, &apps] { m_lookingForApp = apps.recognizeAppsOnPath(currentTarget().bytes); });
+    connect(m_entry, &SearchEntry::keyTyped, this, &KeyBrowser::keyTyped);
+    connect(m_entry, &SearchEntry::listFocusRequested, this, &KeyBrowser::focusList);
+    connect(m_load, &LoadLine::needChanged, this, &KeyBrowser::updateHeads);
+    connect(m_search, &SearchBar::listRequested, this, [this] {
+        // The user moves from the search field into the list, so select a row. Other ways of focusing the
+        // list select nothing, because a selection changes which keys the result bar acts on.
+        if (m_results->isShown())
+            m_results->table().ensureRowSelected();
+        focusList();
+    });
+    connect(m_search, &SearchBar::left, this, &KeyBrowser::focusList);
+}
+
+void KeyBrowser::connectResults()
+{
+    for (const ResultTable *const table : {m_matches, &m_queryPage->table()}) {
+        connect(table, &ResultTable::chosen, this, &KeyBrowser::keyActivated);
+        connect(table, &ResultTable::escapePressed, this, &KeyBrowser::leaveResults);
+        connect(table, &ResultTable::upPressedOnFirstRow, m_search, &SearchBar::focusEnd);
+        connect(table, &ResultTable::menuRequested, this, &KeyBrowser::menuRequested);
+    }
+    connect(m_status, &QueryStatus::queryProposed, this, [this](const QueryText &text) {
+        m_search->setQuery(text, true);
+        m_search->focusEnd();
+    });
+    connect(m_status, &QueryStatus::columnWarningChanged, this, &KeyBrowser::updateResults);
+    connect(m_results, &ListedResults::movedToKey, this, &KeyBrowser::reportRow);
+    connect(m_results, &ListedResults::selectionSettled, this, &KeyBrowser::selectionSettled);
+    connect(m_results, &ListedResults::actionRequested, this, &KeyBrowser::resultsRequested);
+    connect(m_results, &ListedResults::statusMessageRequested, this, &KeyBrowser::noted);
 }
 
 void KeyBrowser::connectFeed()
 {
-    const LiveFeed *feed = &m_keys.feed();
-    connect(feed, &LiveFeed::firstRows, this, &KeyBrowser::applied);
-    connect(feed, &LiveFeed::progressed, this, &KeyBrowser::applied);
-    connect(feed, &LiveFeed::applied, this, &KeyBrowser::applied);
-    connect(feed, &LiveFeed::stateChanged, this, &KeyBrowser::applied);
-    connect(feed, &LiveFeed::recentChanged, this, [this] {
-        if (const Position since = m_keys.feed().recentSince(); since.isValid())
-            m_model->setRecentSince(since.value);
-        refreshResults();
+    auto *const updater = new TreeUpdater(m_keys, *m_tree, *m_opener, this);
+    // The user stays on a new key when it is written and its staged row gives way to the stored one.
+    connect(updater, &TreeUpdater::currentStagedRowRemoved, this, [this](const KeyTarget &row) {
+        if (m_awaited.bytes.isEmpty())
+            m_awaited = row;
     });
-    connect(&m_keys.drafts(), &DraftStore::changed, this, [this](const QByteArray &key) {
-        m_model->noteDraft(key);
-        refreshResults();
+    connect(updater, &TreeUpdater::stagedRowsUpdated, this, &KeyBrowser::showAwaited);
+    connect(updater, &TreeUpdater::rowsChanged, this, &KeyBrowser::updatePage);
+    connect(updater, &TreeUpdater::marksChanged, m_results, &ListedResults::refresh);
+    connect(updater, &TreeUpdater::feedApplied, this, [this] {
+        if (m_search->isActive())
+            m_search->updateScope();
+        m_matches->refresh();
     });
-    m_model->setStage(&m_keys.stage());
-    m_model->readStage();
-    connect(&m_keys.stage(), &Stage::changed, this, [this] {
-        changeStagedRows(&KeyTreeModel::readStage);
-        updatePage();
-        tree().viewport()->update();
-        refreshResults();
-    });
-    m_purge.setSingleShot(true);
-    m_purge.setInterval(goingTime);
-    connect(&m_purge, &QTimer::timeout, this, [this] {
-        m_keys.index().purge();
-        changeStagedRows(&KeyTreeModel::updateStagedRows);
-        updatePage();
-    });
-}
-
-/// The user stays on a new key when it is written and its staged row gives way to the stored one.
-void KeyBrowser::changeStagedRows(void (KeyTreeModel::*change)())
-{
-    const KeyTarget before = m_tree->currentTarget();
-    (m_model->*change)();
-    if (before.isStaged && m_tree->currentTarget().kind == KeyTarget::Kind::None && before.isKey())
-        m_awaited = m_awaited.bytes.isEmpty() ? before : m_awaited;
-    showAwaited();
-}
-
-void KeyBrowser::applied()
-{
-    changeStagedRows(&KeyTreeModel::updateStagedRows);
-    if (m_keys.feed().recentSince().isValid())
-        m_model->setRecentSince(m_keys.feed().recentSince().value);
-    if (m_keys.index().goingCount() > 0 && !m_purge.isActive())
-        m_purge.start();
-    updatePage();
-    m_opener->openFirstDirectories();
-    if (m_keys.feed().state() == LiveFeed::State::Live || m_keys.feed().isPolling() ||
-        m_keys.feed().isFromCache())
-        m_tree->setJoinsDirectories(true);
-    if (m_keys.feed().mode() == LoadMode::OnDemand)
-        m_opener->readWanted();
-    if (m_search->isActive())
-        m_search->updateScope();
-    m_matches->refresh();
 }
 
 void KeyBrowser::setRights(const QString &missing, const QString &refusal)
@@ -349,6 +319,7 @@ void KeyBrowser::turnTo(Page page)
     const bool hadFocus = m_stack->currentWidget()->hasFocus() ||
                           m_queryPage->isAncestorOf(QApplication::focusWidget()) || standsIn;
     const bool wasWide = isWide();
+    m_entry->setShowsCondition(page == ConditionPage);
     m_stack->setCurrentIndex(page);
     showAwaited();
     if (wasWide != isWide())
@@ -358,22 +329,91 @@ void KeyBrowser::turnTo(Page page)
     QMetaObject::invokeMethod(this, &KeyBrowser::selectionSettled, Qt::QueuedConnection);
 }
 
+bool KeyBrowser::isWide() const
+{
+    return m_stack->currentIndex() == ConditionPage;
+}
+
+bool KeyBrowser::isConditionRun() const
+{
+    return m_conditions->isSearchForTypedQuery();
+}
+
+/// Whether to list the condition's results. Text such as `env=prod` may be a condition or plain text, so its
+/// text matches, if it has any, are listed until the condition is run.
+bool KeyBrowser::showsCondition() const
+{
+    const bool hasTextMatches = m_found->rowCount() > 0;
+    return m_search->isCondition() &&
+           (m_conditions->isSearchForTypedQuery() || !m_search->query().couldBeText() || !hasTextMatches);
+}
+
+/// Shows or hides the rows below the search field, such as the search note and the loading progress.
+void KeyBrowser::updateHeads()
+{
+    const bool isSearch = m_search->isActive();
+    const LoadLine::Need need = m_load->need();
+    m_search->note().setVisible(isSearch && !isWide());
+    m_load->setVisible(!isSearch && need != LoadLine::Need::None);
+    m_tree->header()->setVisible(need != LoadLine::Need::Passing && width() >= minColumnsWidth);
+    m_entry->updateExactRow();
+}
+
+void KeyBrowser::updateResults()
+{
+    if (m_search->isCondition())
+        m_status->showCondition(m_found->isSearching() || !m_search->query().couldBeText()
+                                    ? 0
+                                    : m_found->loadedKeySearch().matches(),
+                                !isWide());
+    else // pass the text exactly as typed, because the status line's hints refer to that
+        m_status->showTextSearchStatus(m_search->exactQuery(), m_found->fullSearch(),
+                                       m_found->loadedKeySearch().matches());
+    if (isWide())
+        m_queryPage->showSearchState();
+    m_layoutButtons->setVisible(isWide());
+    m_layoutButtons->setEnabled(m_conditions->isSearchForTypedQuery());
+    if (m_listButtons)
+        m_listButtons->setVisible(!isWide());
+    updateWidenButton();
+    m_results->updateBar();
+}
+
+void KeyBrowser::setSplit(ListAndPage &split)
+{
+    m_split = &split;
+}
+
 bool KeyBrowser::isWidened() const
 {
-    const ListAndPage *const parts = ListAndPage::around(*this);
-    return !parts || width() >= std::min(minColumnsWidth, parts->maxListWidth());
+    return !m_split || width() >= std::min(minColumnsWidth, m_split->maxListWidth());
 }
 
 void KeyBrowser::toggleWidth()
 {
-    ListAndPage::around(*this)->setListWidth(isWidened() ? sidebarWidth : wideSidebarWidth);
+    m_split->setListWidth(isWidened() ? sidebarWidth : wideSidebarWidth);
 }
 
 void KeyBrowser::updateWidenButton()
 {
-    const ListAndPage *const parts = ListAndPage::around(*this);
     m_widen->setText(isWidened() ? tr("Narrow", "a verb: make the sidebar narrow") : tr("Widen"));
-    m_widen->setVisible(parts && parts->maxListWidth() > sidebarWidth && !isWide());
+    m_widen->setVisible(m_split && m_split->maxListWidth() > sidebarWidth && !isWide());
+}
+
+void KeyBrowser::setLimitedByRights(bool isLimited)
+{
+    m_status->setLimitedByRights(isLimited);
+    updateResults();
+}
+
+bool KeyBrowser::isLimitedByRights() const
+{
+    return m_status->isLimitedByRights();
+}
+
+void KeyBrowser::setShowsValues(bool showsValues)
+{
+    m_found->setShowsPreviews(showsValues);
 }
 
 void KeyBrowser::setWritable(bool writable)
@@ -407,59 +447,45 @@ QWidget *KeyBrowser::lists() const
 
 KeyTarget KeyBrowser::currentTarget() const
 {
-    if (m_stack->currentIndex() == TreePage)
-        return m_tree->currentTarget();
-    const QByteArray key = showsResults() ? resultTable().highlightedKey() : QByteArray();
-    if (key.isEmpty())
-        return {};
-    const bool isGone = m_keys.feed().isComplete() && !indexedItem(m_keys.index(), key);
-    return {.kind = KeyTarget::Kind::Key, .bytes = key, .isGoing = isGone};
+    return m_stack->currentIndex() == TreePage ? m_tree->currentTarget() : m_results->currentTarget();
 }
 
 SelectedKeys KeyBrowser::selection() const
 {
     const char separator = m_keys.index().separator();
-    if (hasSelectedResults())
-        return selectedResults();
-    return m_stack->currentIndex() == TreePage ? selectionOf(*m_tree, separator, shownRevision())
+    if (m_results->hasSelection())
+        return m_results->selection();
+    return m_stack->currentIndex() == TreePage ? selectionOf(*m_tree, separator, m_results->shownRevision())
                                                : selectionOf(currentTarget(), separator);
 }
 
 qint64 KeyBrowser::selectedRowCount() const
 {
-    if (hasSelectedResults())
-        return resultTable().selectedCount();
+    if (m_results->hasSelection())
+        return m_results->table().selectedCount();
     return m_stack->currentIndex() == TreePage ? highlightedRowCount(*m_tree) : selection().rows;
-}
-
-/// No key of the list was created after this revision. 0 for a store that never changes.
-qint64 KeyBrowser::shownRevision() const
-{
-    if (!m_keys.store().features().changes)
-        return 0;
-    const qint64 ofIndex =
-        std::max(m_keys.feed().position().value, m_keys.index().newestChange().modRevision);
-    if (!showsResults())
-        return ofIndex;
-    return std::max({ofIndex, m_conditions->search().position().value, m_found->fullSearch().position().value,
-                     m_found->serverSearch().position().value});
 }
 
 QList<KeyTarget> KeyBrowser::selectedRows(int most) const
 {
-    if (hasSelectedResults()) {
-        QList<KeyTarget> rows;
-        const QByteArrayList keys = resultTable().selectedKeys(most);
-        for (const QByteArray &key : keys)
-            rows.append({.kind = KeyTarget::Kind::Key, .bytes = key});
-        return rows;
-    }
+    if (m_results->hasSelection())
+        return m_results->selectedRows(most);
     return m_stack->currentIndex() == TreePage ? rowsOf(*m_tree, most) : QList{currentTarget()};
 }
 
 QueryText KeyBrowser::listedQuery() const
 {
-    return m_search->isActive() && !m_search->isAddress() ? m_search->query().text() : QueryText();
+    return m_results->query();
+}
+
+ResultScope KeyBrowser::allResults() const
+{
+    return m_results->allResults();
+}
+
+bool KeyBrowser::isOnValueHit() const
+{
+    return m_stack->currentIndex() == ResultsPage && m_found->matchesByValue(m_matches->highlightedKey());
 }
 
 void KeyBrowser::reveal(const QByteArray &key)
@@ -472,21 +498,15 @@ void KeyBrowser::reveal(const QByteArray &key)
 void KeyBrowser::showItem(const KeyTarget &item, const QueryText &query)
 {
     m_awaited = {};
-    m_awaitedResults = {};
+    m_results->stopSelecting();
     if (query.isEmpty())
         m_search->clear();
     else if (listedQuery() != query)
         m_search->setQuery(query, true);
     updatePage();
     const QSignalBlocker quiet(this);
-    // A hidden list of results keeps its current row, so that Back can return to it.
-    if (ResultTable &list = resultTable(); !query.isEmpty() && list.isVisible()) {
-        if (const int row = item.isKey() ? list.results().rowOf({item.bytes}) : -1; row >= 0)
-            list.selectionModel()->setCurrentIndex(
-                list.model()->index(row, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-        else
-            list.clearSelection();
-    }
+    if (!query.isEmpty())
+        m_results->selectOnly(item);
     m_awaited = item;
     if (item.bytes.isEmpty())
         m_tree->selectionModel()->clearSelection();
@@ -500,17 +520,14 @@ void KeyBrowser::selectRows(const QList<KeyTarget> &rows)
             m_tree->selectRows(rows);
         return;
     }
-    m_awaitedResults = {listedQuery(), {}};
-    for (const KeyTarget &row : rows)
-        m_awaitedResults.second += row.bytes;
-    selectAwaitedResults();
+    m_results->selectWhenListed(rows);
 }
 
 bool KeyBrowser::selectNeighbour()
 {
     const KeyTarget deleted = currentTarget();
-    if (showsResults())
-        resultTable().selectNeighbour();
+    if (m_results->isShown())
+        m_results->table().selectNeighbour();
     else if (m_stack->currentIndex() == TreePage && m_awaited.bytes.isEmpty())
         m_tree->selectNeighbour();
     return !currentTarget().bytes.isEmpty() && currentTarget().bytes != deleted.bytes;
@@ -535,7 +552,7 @@ void KeyBrowser::showAwaited()
 void KeyBrowser::reportRow()
 {
     const KeyTarget row = currentTarget();
-    m_awaitedResults = {};
+    m_results->stopSelecting();
     if (m_stack->currentIndex() == TreePage)
         m_awaited = {};
     else if (row.isKey())
@@ -592,6 +609,40 @@ void KeyBrowser::focusAddress(const QByteArray &key)
 {
     m_fieldStandsIn = false;
     m_search->focusAddress(key);
+}
+
+void KeyBrowser::leaveResults()
+{
+    if (m_search->stopReading())
+        return;
+    m_search->clear();
+    focusList();
+}
+
+bool KeyBrowser::event(QEvent *event)
+{
+    if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent *>(event)->key() == Qt::Key_F3 &&
+        m_entry->canStep()) {
+        event->accept(); // take F3 as a key press here, or it would trigger Find Next in Value
+        return true;
+    }
+    if (event->type() == QEvent::Resize) {
+        m_layoutButtons->setNarrow(window()->width() < leastWidthForLayout);
+        m_matches->setCompact(width() < minColumnsWidth);
+        updateHeads();
+        updateWidenButton();
+    }
+    return QWidget::event(event);
+}
+
+void KeyBrowser::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_F3)
+        m_entry->step(!(event->modifiers() & Qt::ShiftModifier));
+    else if (event->key() == Qt::Key_Escape && m_keys.feed().state() == LiveFeed::State::Loading)
+        m_keys.feed().cancelReading(); // Escape also stops the loading from an empty search field
+    else
+        QWidget::keyPressEvent(event);
 }
 
 } // namespace etcdscope

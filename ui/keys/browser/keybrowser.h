@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/async/call.h"
 #include "ui/keys/browser/results/resultscope.h"
 #include "ui/keys/tree/keytarget.h"
 #include "ui/keys/tree/selectedkeys.h"
 
-#include <QTimer>
+#include <QPointer>
 #include <QWidget>
-
-#include <optional>
-#include <vector>
 
 class QAction;
 class QHBoxLayout;
@@ -28,19 +24,23 @@ class KeySpace;
 class KeyTreeModel;
 class KeyTreeView;
 class LayoutButtons;
+class ListAndPage;
+class ListedResults;
 class LoadLine;
 class MessageBar;
-class NameCopier;
 class NoKeysNotice;
 class QueryPage;
 class QueryStatus;
 class ResultBar;
 class ResultTable;
 class SearchBar;
+class SearchEntry;
 class SearchResults;
 struct Environment;
 
 /// The left side of a key space: the field for finding keys, and below it the tree or what was found.
+/// The browser chooses which of these is shown, and keeps the user's place when that changes. ListedResults
+/// answers for what was found, and SearchEntry for Enter and F3 in the field.
 class KeyBrowser final : public QWidget
 {
     Q_OBJECT
@@ -62,9 +62,11 @@ public:
     [[nodiscard]] ResultBar &resultBar() const { return *m_bar; }
     /// Whether the page of a condition is shown, which wants the whole width.
     [[nodiscard]] bool isWide() const;
+    /// The browser is the list of `split`, which is borrowed. Without one, it cannot be widened.
+    void setSplit(ListAndPage &split);
     /// Whether the sidebar has room for columns, or is as wide as it can be.
     [[nodiscard]] bool isWidened() const;
-    /// Switches between the two widths of the sidebar. The browser must be in a ListAndPage.
+    /// Switches between the two widths of the sidebar. setSplit() must have been called.
     void toggleWidth();
     /// Whether the field has a condition that is searched for, and not only typed.
     [[nodiscard]] bool isConditionRun() const;
@@ -151,34 +153,13 @@ private:
     void connectSearch();
     void connectResults();
     void connectFeed();
-    void connectApps(KeySpace *present);
-    void changeStagedRows(void (KeyTreeModel::*change)());
-    void applied();
     void updatePage();
     void turnTo(Page page);
     void updateHeads();
     void updateWidenButton();
     void updateResults();
-    void updateSelection();
-    void selectAwaitedResults();
-    void refreshResults();
     void leaveResults();
     [[nodiscard]] bool showsCondition() const;
-    [[nodiscard]] ResultTable &resultTable() const;
-    [[nodiscard]] bool showsResults() const;
-    [[nodiscard]] bool hasSelectedResults() const;
-    [[nodiscard]] SelectedKeys selectedResults() const;
-    [[nodiscard]] qint64 shownRevision() const;
-    [[nodiscard]] ResultScope resultScope() const;
-    [[nodiscard]] ResultScope conditionScope() const;
-    [[nodiscard]] ResultScope textScope() const;
-    void copyNames(NameCopier &copier);
-    void searchChanged();
-    [[nodiscard]] std::optional<QByteArray> folderNamed(const QByteArray &name) const;
-    [[nodiscard]] bool looksLikeKey() const;
-    [[nodiscard]] bool meansExactKey() const;
-    void enter(bool exactly);
-    void step(bool forward);
     void showAwaited();
     void reportRow();
 
@@ -201,20 +182,15 @@ private:
     HiddenKeys *m_hidden;   // null where nothing is hidden
     LoadLine *m_load;
     ResultBar *m_bar;
+    SearchEntry *m_entry = nullptr;
+    ListedResults *m_results = nullptr;
+    QPointer<ListAndPage> m_split;
     QPushButton *m_widen = nullptr;
     QWidget *m_listButtons = nullptr;
     QHBoxLayout *m_head = nullptr;
-    Call<void> m_lookingForApp;
-    QTimer m_purge;                                        // deleted rows are seen to go
-    KeyTarget m_awaited;                                   // the tree has yet to select it
-    std::pair<QueryText, QByteArrayList> m_awaitedResults; // to select while this query is listed
+    KeyTarget m_awaited; // the tree has yet to select it
     QString m_missingText;
-    QString m_entered;               // with Enter, while nothing was found yet
-    std::optional<bool> m_stepAfter; // F3 waits for the results: forward or back
-    qint64 m_selectedResults = 0;
-    qint64 m_allSelectedAt = 0;    // the revision at which all results were selected; 0 = they are not
-    bool m_hasOpenedMatch = false; // so F3 can repeat the search after it has ended
-    bool m_fieldStandsIn = false;  // it has the focus only because there was no list
+    bool m_fieldStandsIn = false; // it has the focus only because there was no list
 };
 
 } // namespace etcdscope

@@ -111,6 +111,7 @@ void KeySpaceView::buildLayout(ActionRegistry &registry)
     framePage(*left,
               {.content = m_browser, .notes = {m_marks}, .footer = reasonBar(registry, "listReason", left)});
     m_parts = new ListAndPage(QStringLiteral("keysSplitter"), left, right, this);
+    m_browser->setSplit(*m_parts);
     m_parts->setListWidth(sidebarWidth);
     const auto updateBack = [this, back] {
         const bool hasOwnBack = m_panel->showsHistory() || m_panel->page().hasOwnBack();
