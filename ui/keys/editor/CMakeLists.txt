@@ -15,13 +15,16 @@ etcdscope_module(
   keyfooter.h
   keyformat.cpp
   keyformat.h
+  keyheader.cpp
+  keyheader.h
   keymessages.cpp
   keymessages.h
   keynotes.cpp
   keynotes.h
+  keynotice.cpp
+  keynotice.h
   keypage.cpp
   keypage.h
-  keypageeditor.cpp
   keytabbar.cpp
   keytabbar.h
   newkeypage.cpp

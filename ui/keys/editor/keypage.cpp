@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/editor/keypage.h"
 
-#include "core/base/printable.h"
 #include "core/connections/session/link.h"
+#include "core/edit/writes/guard/writevalidation.h"
 #include "core/edit/writes/keyspace.h"
 #include "core/edit/writes/openkey.h"
-#include "core/keys/search/similarnames.h"
 #include "core/values/content/safefilename.h"
 #include "core/values/content/valuetext.h"
 #include "core/values/preferences/preferences.h"
-#include "ui/coordination/ttl/leasenote.h"
-#include "ui/coordination/ttl/leasepanel.h"
-#include "ui/coordination/ttl/timetolivepanel.h"
 #include "ui/edit/values/objecttext.h"
 #include "ui/edit/values/valuefiles.h"
 #include "ui/edit/values/valueproblems.h"
@@ -19,39 +15,38 @@
 #include "ui/keys/editor/applinks.h"
 #include "ui/keys/editor/editorstack.h"
 #include "ui/keys/editor/filebases.h"
-#include "ui/keys/editor/keyfacts.h"
 #include "ui/keys/editor/keyfooter.h"
 #include "ui/keys/editor/keyformat.h"
+#include "ui/keys/editor/keyheader.h"
 #include "ui/keys/editor/keymessages.h"
 #include "ui/keys/editor/keynotes.h"
+#include "ui/keys/editor/keynotice.h"
 #include "ui/keys/editor/objectpanel.h"
 #include "ui/keys/editor/savesheet.h"
 #include "ui/keys/editor/typingguard.h"
 #include "ui/text/errortext.h"
-#include "ui/text/lookalikes.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/accessibility/announce.h"
 #include "ui/widgets/accessibility/taborder.h"
-#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/editor/codeeditor.h"
 #include "ui/widgets/keylabel.h"
+#include "ui/widgets/layout/framerow.h"
 #include "ui/widgets/layout/pagestack.h"
 #include "ui/widgets/lists/emptyview.h"
-#include "ui/widgets/menubutton.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/commandplaces.h"
 #include "ui/workspace/itempage.h"
-#include "ui/workspace/locationrow.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheets/question.h"
-#include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
 #include <QBoxLayout>
+#include <QCoreApplication>
 #include <QKeyEvent>
+#include <QLineEdit>
 #include <QPointer>
 #include <QPushButton>
-#include <QToolButton>
 
 #include <utility>
 
@@ -61,11 +56,7 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
                  Link &link, QWidget *parent)
     : QWidget(parent)
     , m_key(key)
-    , m_target(target)
     , m_actions(actions)
-    , m_history(newHeadButton(actions.actionAt(CommandPlace::History), this))
-    , m_title(new KeyLabel(this))
-    , m_facts(new KeyFacts(key.keys(), this))
     , m_message(new MessageBar(this))
     , m_messages(new KeyMessages(key, *m_message, this))
     , m_body(new PageStack(this))
@@ -75,31 +66,17 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     , m_refusal(new MessageBar(this))
     , m_files(new ValueFiles(openTabs, *m_editor, *m_fileMessage, this))
     , m_save(new SaveSheet(target, key.keys(), this))
-    , m_notice(new EmptyView(this))
-    , m_similar(new SimilarNames(key.keys().index(), this))
+    , m_notice(new KeyNotice(key, target, link, *this))
     , m_footer(new KeyFooter(key, *m_editor, actions, this))
 {
     setObjectName(QStringLiteral("keyPage"));
-    m_hasLog = link.snapshot() && link.snapshot()->facts().isDataDirectory;
     m_message->setObjectName(QStringLiteral("keyMessage"));
     m_fileMessage->setObjectName(QStringLiteral("fileMessage"));
     m_refusal->setObjectName(QStringLiteral("keyRefusal"));
-    m_notice->setObjectName(QStringLiteral("keyNotice"));
-    for (QWidget *page : std::initializer_list<QWidget *>{m_editors, m_save, m_notice})
+    for (QWidget *page : std::initializer_list<QWidget *>{m_editors, m_save, &m_notice->view()})
         m_body->addWidget(page);
 
-    if (key.features().timeToLive) {
-        m_timeToLive = new TimeToLivePanel(key.keys(), target, this);
-        connect(m_timeToLive, &TimeToLivePanel::written, &key, &OpenKey::reload);
-    }
-    if (link.leases() && !link.leases()->countsDown()) {
-        m_leaseNote = new LeaseNote(*link.leases(), this);
-    } else if (link.leaseBoard()) {
-        m_lease = new LeasePanel(link, target, this);
-        connect(m_lease, &LeasePanel::written, &key, &OpenKey::reload);
-    }
-    m_locks = link.lockObserver();
-    m_lock = new Remark(QStringLiteral("keyLock"), this);
+    m_header = new KeyHeader(key, target, actions, link, *this);
     m_format = new KeyFormat(key, *m_editor, *actions.actionAt(CommandPlace::ShowTable), this);
     m_links = new AppLinks(key.keys(), this);
     connect(m_links, &AppLinks::appChanged, this,
@@ -124,22 +101,7 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     connect(m_messages, &KeyMessages::saveAgainRequested, actions.actionAt(CommandPlace::Save),
             &QAction::trigger);
     connect(m_messages, &KeyMessages::unlockRequested, &target, &WriteTarget::requestUnlock);
-    connect(&target, &WriteTarget::changed, this, &KeyPage::showNotice);
-    connect(m_notice, &EmptyView::activated, this, [this] {
-        if (m_key.state() == OpenKey::State::Absent && m_hasLog)
-            Workspace::lead(this, ToKey{.key = m_key.key(), .show = ToKey::Show::History});
-        else if (m_key.state() == OpenKey::State::Absent || mayWriteUnread())
-            emit createRequested(m_key.key());
-        else
-            m_key.reload();
-    });
-    connect(m_similar, &SimilarNames::nameSearchFinished, this, &KeyPage::showSimilarNames);
-    connect(&key.keys().feed(), &LiveFeed::stateChanged, this,
-            [this] { m_similar->start(m_similar->searchedName()); });
-    connect(m_notice, &EmptyView::linkActivated, this, [this](qsizetype index) {
-        if (const QByteArray name = m_similar->names().value(index); !name.isEmpty())
-            Workspace::lead(this, ToFolder{name, m_key.keys().store().api()}); // which also opens a key
-    });
+    connect(m_notice, &KeyNotice::createRequested, this, &KeyPage::createRequested);
     connect(m_save, &SaveSheet::cancelled, this, &KeyPage::backToEditor);
     connect(new TypingGuard(*m_save), &TypingGuard::typedTextIntercepted, this, &KeyPage::resumeTyping);
     connect(m_save, &SaveSheet::staged, this, [this] {
@@ -148,7 +110,7 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
         stage();
     });
     connect(m_save, &SaveSheet::confirmed, this, &KeyPage::confirmSave);
-    connect(m_title, &KeyLabel::folderClicked, this, &KeyPage::folderRequested);
+    connect(m_header, &KeyHeader::folderRequested, this, &KeyPage::folderRequested);
     connect(&key, &OpenKey::opened, this, &KeyPage::showKey);
     connect(&key, &OpenKey::valueReplaced, this, &KeyPage::showValue);
     connect(&key, &OpenKey::draftReplaced, this, [this] {
@@ -175,22 +137,9 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
 
 void KeyPage::buildLayout(Link &link)
 {
-    auto *const valueTools = new QWidget(this);
-    auto *const tools = new QHBoxLayout(valueTools);
-    tools->setContentsMargins(4, 0, 4, 0);
-    tools->setSpacing(0);
     connect(m_body, &QStackedWidget::currentChanged, this, &KeyPage::bodyChanged);
-    connect(m_body, &QStackedWidget::currentChanged, valueTools,
-            [valueTools](int page) { valueTools->setVisible(page == EditorPage); });
-    m_title->setObjectName(QStringLiteral("keyTitle"));
-    m_title->setSeparator(m_key.keys().index().separator());
-    m_title->linkFolders();
-    FrameRow *const header = newLocationRow(m_actions, this);
-    header->setObjectName(QStringLiteral("keyHeader"));
-    QHBoxLayout &head = header->parts();
-    head.addWidget(m_title);
-    head.addWidget(m_facts->label(), 1);
-
+    connect(m_body, &QStackedWidget::currentChanged, m_header,
+            [this](int page) { m_header->setValueToolsVisible(page == EditorPage); });
     auto *const object = new ObjectPanel(m_key, this);
     auto *const stale = new Remark(QStringLiteral("keyStale"), this, Severity::Warning);
     connect(&link.pulse(), &StorePulse::changed, stale,
@@ -200,40 +149,51 @@ void KeyPage::buildLayout(Link &link)
     connect(&m_key, &OpenKey::opened, change, showChange);
     connect(&m_key.keys().stage(), &Stage::changed, change, showChange);
     QList<QWidget *> notes{
-        object,        m_links,     m_lock->bar(), m_format->bar(), object->invalidQuantityBar(),
+        object,        m_links,     m_header->lockNote(), m_format->bar(), object->invalidQuantityBar(),
         change->bar(), stale->bar()};
-    if (m_leaseNote)
-        notes += m_leaseNote->bar();
-    for (ExpiryPanel *const expiry : std::initializer_list<ExpiryPanel *>{m_timeToLive, m_lease}) {
-        if (expiry) {
-            head.addWidget(expiry);
-            notes += &expiry->message();
-        }
-    }
-    QToolButton *const copy = newHeadButton(m_actions.actionAt(CommandPlace::CopyValue), this);
-    copy->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    QToolButton *const more = newMoreMenuButton(
-        QStringLiteral("keyMore"), tr("Key actions"), [this](QMenu &menu) { m_actions.fillKeyMenu(menu); },
-        this);
-    more->setFocusPolicy(Qt::StrongFocus);
-    for (QWidget *const part : QList<QWidget *>{valueTools, copy, m_history, more})
-        head.addWidget(part);
+    notes += m_header->expiryNotes();
     notes += {m_message, m_fileMessage, m_refusal};
     m_body->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // a new bar must not push the window
-    framePage(*this, {.header = header, .content = m_body, .notes = notes, .footer = m_footer});
+    framePage(*this, {.header = m_header->row(), .content = m_body, .notes = notes, .footer = m_footer});
 
-    const auto placeControls = [this, tools](ValueEditor &editor) {
-        editor.lendControls(*tools, m_footer->formats());
+    const auto placeControls = [this](ValueEditor &editor) {
+        editor.lendControls(m_header->valueTools(), m_footer->formats());
         orderTabsByLayout(*this);
     };
     placeControls(*m_editor);
     connect(m_editors, &EditorStack::added, this, placeControls);
 }
 
+void KeyPage::connectEditor()
+{
+    connect(m_editor, &ValueEditor::edited, this, [this](const QByteArray &value) {
+        m_messages->dismissPassing();
+        m_refusal->dismiss();
+        m_footer->forgetPassing();
+        m_key.edit(value, m_editor->blockedText());
+    });
+    connect(m_editor, &ValueEditor::holding, this, [this] {
+        m_key.startEdit();
+        updateFooter(); // enable Save now, although the editor reports the typed text only later
+    });
+    connect(m_editor, &ValueEditor::undoingAll, this,
+            [this] { m_key.keys().pending().discardEdit(m_key.key()); });
+    // Undo is restoring a discarded edit's text. Restore that edit's base too, or a conflict would be hidden.
+    connect(m_editor, &ValueEditor::restoring, this, [this](const QByteArray &value) {
+        const Draft *const former = m_key.keys().drafts().findDiscarded(m_key.key(), value);
+        if (former && former->base.value != m_key.base().value)
+            m_key.keys().pending().updateEdit(*former);
+    });
+    connect(m_editor, &ValueEditor::problemChanged, this, &KeyPage::updateFooter);
+    connect(m_editor, &ValueEditor::viewerChosen, this,
+            [this](const QByteArray &viewer) { m_viewers.insert(m_key.key(), viewer); });
+    connect(m_editor, &ValueEditor::saveToFileRequested, this,
+            [this] { m_actions.actionAt(CommandPlace::SaveFile)->trigger(); });
+}
+
 void KeyPage::resizeEvent(QResizeEvent *)
 {
-    const bool isNarrow = width() < 48 * fontMetrics().height(); // the path needs the room
-    m_history->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
+    m_header->setNarrow(width() < 48 * fontMetrics().height());
 }
 
 void KeyPage::loadFile()
@@ -266,7 +226,7 @@ void KeyPage::editFormat()
 
 void KeyPage::showKey()
 {
-    if (m_title->key() != m_key.key()) {
+    if (m_header->title().key() != m_key.key()) {
         m_files->leave();
         m_editor->setShowsSecrets(false);
         m_refusal->dismiss();
@@ -280,7 +240,7 @@ void KeyPage::showKey()
     } else {
         flush(); // what was typed last is part of the draft that is shown
     }
-    m_title->setKey(m_key.key());
+    m_header->updateTitle();
     m_links->setKey(m_key.key());
     const OpenKey::State state = m_key.state();
     if (m_key.hasValue()) {
@@ -292,79 +252,51 @@ void KeyPage::showKey()
     } else {
         m_focusWhenRead &= state == OpenKey::State::Reading; // somebody may create the key much later
         m_body->setCurrentIndex(NoticePage);
-        showNotice();
-        announce(*m_notice, m_key.wasDeleted() ? m_notice->title() : QString());
+        m_notice->updateText();
+        announce(m_notice->view(), m_key.wasDeleted() ? m_notice->view().title() : QString());
     }
     showFacts();
 }
 
-bool KeyPage::mayWriteUnread() const
+void KeyPage::openEditor()
 {
-    return m_key.state() == OpenKey::State::Failed && m_key.error() &&
-           m_key.error()->kind == ErrorKind::PermissionDenied && m_key.mayWrite() &&
-           m_target.refusal().isEmpty();
+    const bool isKnown = m_editors->showEditor(m_key.key());
+    m_editor->setAccessibleName(m_header->title().accessibleName());
+    // Do not take the focus if the user began to type in another field while the value was loading.
+    const auto *const field = qobject_cast<const QLineEdit *>(window()->focusWidget());
+    const bool isTypingElsewhere = field && !field->text().isEmpty() && !isAncestorOf(field);
+    const bool takesFocus = std::exchange(m_focusWhenRead, false) && isVisible() && !isTypingElsewhere;
+    if (takesFocus) {
+        // Focus first: the Orca screen reader is silent if the cursor moves before the text has the focus.
+        m_body->setCurrentIndex(EditorPage);
+        focusValue();
+    }
+    if (isKnown)
+        m_editor->setEncoding(m_format->encoding());
+    else
+        m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()), m_format->encoding());
+    if (isKnown && AppCheck{KeyRange::single(m_key.key())}.mayAffectKnownApp(m_key.keys()))
+        m_editor->problems().revalidateAfterAppKeysChange();
+    m_body->setCurrentIndex(EditorPage);
+    showDraft();
+    if (takesFocus)
+        focusValue();
 }
 
-void KeyPage::showNotice()
+/// Shows the key's draft in the editor. A change from outside the editor becomes one undo step.
+void KeyPage::showDraft()
 {
-    switch (m_key.state()) {
-    case OpenKey::State::Nothing:
-    case OpenKey::State::Present:
-        m_notice->setContent({}, {});
-        break;
-    case OpenKey::State::Reading:
-        m_notice->setContent(tr("Loading value…"), {});
-        break;
-    case OpenKey::State::Absent: {
-        const bool writable = m_target.refusal().isEmpty(); // nothing is offered that would be refused
-        const QString search = m_hasLog ? tr("Search WAL") : QString();
-        if (m_key.wasDeleted() && m_key.author() == Author::Expiry)
-            m_notice->setContent(tr("Key expired"),
-                                 tr("At %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
-                                 writable ? tr("Recreate…") : QString());
-        else if (m_key.wasDeleted() && m_key.author() == Author::LeaseEnd)
-            m_notice->setContent(tr("Lease ended"),
-                                 tr("The key was deleted at %1. Its lease has expired or was revoked.")
-                                     .arg(positionText(m_key.features(), m_key.readAt().value)),
-                                 writable ? tr("Recreate…") : QString());
-        else if (m_key.wasDeleted())
-            m_notice->setContent(tr("Key deleted"),
-                                 tr("At %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
-                                 writable ? tr("Recreate…") : QString());
-        else if (const QString absence = absenceText(m_key.features().completeness); !absence.isEmpty())
-            m_notice->setContent(tr("Key not found"), absence, search);
-        else
-            m_notice->setContent(
-                tr("Key does not exist"),
-                tr("Not found in %1 at %2.")
-                    .arg(m_target.text(), positionText(m_key.features(), m_key.readAt().value)),
-                writable ? tr("Create Key…") : search);
-        break;
-    }
-    case OpenKey::State::Failed:
-        if (mayWriteUnread())
-            m_notice->setContent(tr("No read permission"),
-                                 tr("With write permission, you can still set a new value."),
-                                 tr("Write Value…"));
-        else
-            m_notice->setContent(m_key.error() && m_key.error()->kind == ErrorKind::PermissionDenied
-                                     ? tr("No read permission")
-                                     : tr("The value could not be loaded"),
-                                 errorText(m_key.error().value_or(Error())), tr("Retry"));
-        break;
-    }
-}
-
-void KeyPage::showSimilarNames()
-{
-    const char separator = m_key.keys().index().separator();
-    QStringList names;
-    for (const QByteArray &name : m_similar->names()) {
-        const QByteArray typed =
-            name.endsWith(separator) ? directoryNamed(m_key.key(), separator) : m_key.key();
-        names += withLookalikesMarked(printable(name), {printable(typed)});
-    }
-    m_notice->setLinks(tr("Similar names:"), names);
+    flush();
+    const Draft *const draft = m_key.draft();
+    const std::optional<QByteArray> text = draft ? draft->unencodedText : std::nullopt;
+    if (!text)
+        m_editor->unblock();
+    if (draft && !text && draft->value != m_editor->value())
+        m_editor->replaceValue(m_key.value());
+    else
+        m_editor->setValue(m_key.value());
+    if (text && text != m_editor->blockedText())
+        m_editor->resumeText(*text);
 }
 
 void KeyPage::showValue()
@@ -372,7 +304,7 @@ void KeyPage::showValue()
     flush(); // what was typed since is an edit of the new value
     if (!m_key.hasValue()) {
         m_body->setCurrentIndex(NoticePage);
-        showNotice();
+        m_notice->updateText();
     } else if (m_body->currentIndex() == NoticePage) {
         showKey();
     } else {
@@ -392,30 +324,10 @@ MessageBar *KeyPage::addMessageBar(const QString &name)
 void KeyPage::showFacts()
 {
     const OpenKey::State state = m_key.state();
-    QString words;
-    if (m_key.hasValue() && state != OpenKey::State::Present) // without a value, the notice says it
-        words = state == OpenKey::State::Reading  ? tr("loading…")
-                : state == OpenKey::State::Failed ? tr("not loaded")
-                : m_key.wasDeleted() && m_key.author() == Author::Expiry
-                    ? tr("expired", "of a key that is gone")
-                : m_key.wasDeleted() || (m_key.draft() && !m_key.draft()->isNew && !m_key.staged())
-                    ? tr("deleted")
-                    : tr("new key");
-    const bool isUnknown = state == OpenKey::State::Absent && !m_key.hasValue() && !m_key.wasDeleted();
-    if (const QByteArray name = isUnknown ? m_key.key() : QByteArray(); name != m_similar->searchedName()) {
-        m_similar->start(name);
-        showSimilarNames();
-    }
-    m_facts->setFacts(m_key.current(), words);
+    m_notice->updateSimilarNames();
     if (state == OpenKey::State::Failed || (state == OpenKey::State::Absent && !m_key.hasValue()))
-        showNotice(); // the rights of the user, or the end of the lease, may be known by now
-    if (m_timeToLive)
-        m_timeToLive->setEntry(m_key.key(), m_key.current(), m_key.readTime());
-    if (m_lease)
-        m_lease->setEntry(m_key.key(), m_key.current());
-    updateLockNote(*m_lock, m_key, m_locks);
-    if (m_leaseNote)
-        m_leaseNote->setLease(m_key.current() ? m_key.current()->lease.idIfKnown() : 0);
+        m_notice->updateText(); // the rights of the user, or the end of the lease, may be known by now
+    m_header->updateMetadata();
     if (m_key.current())
         m_editor->setSaved(m_key.current()->value);
     else if (const Draft *draft = m_key.draft(); draft && !draft->isNew)
@@ -574,10 +486,7 @@ void KeyPage::setResolving(bool isResolving)
 
 void KeyPage::editTimeToLive()
 {
-    if (m_lease)
-        m_lease->open();
-    else if (m_timeToLive)
-        m_timeToLive->open();
+    m_header->editTimeToLive();
 }
 
 void KeyPage::revert()
@@ -615,6 +524,21 @@ void KeyPage::backToEditor()
     updateFooter();
 }
 
+void KeyPage::resumeTyping(const QString &text)
+{
+    backToEditor();
+    CodeEditor *const editor = m_editor->textEditor();
+    if (!editor)
+        return;
+    for (const char32_t character : text.toUcs4()) {
+        const int key = character == U'\t'   ? Qt::Key_Tab
+                        : character == U'\b' ? Qt::Key_Backspace
+                                             : Qt::Key_unknown;
+        QKeyEvent typed(QEvent::KeyPress, key, Qt::NoModifier, QString::fromUcs4(&character, 1));
+        QCoreApplication::sendEvent(editor, &typed);
+    }
+}
+
 void KeyPage::flush()
 {
     m_editor->flush();
@@ -638,7 +562,7 @@ void KeyPage::focusValue()
     else if (m_body->currentIndex() != NoticePage)
         m_body->currentWidget()->setFocus(Qt::OtherFocusReason);
     else
-        m_notice->focusButton();
+        m_notice->view().focusButton();
 }
 
 void KeyPage::updateFooter()
@@ -679,9 +603,9 @@ void KeyPage::updateRefusals()
                                     : !editing                ? noValue
                                     : m_key.isWriting()       ? tr("The key is being saved.")
                                                               : QString(),
-                            .timeToLive = !m_lease && !m_timeToLive ? unchangeableText()
-                                          : !m_key.current()        ? noValue
-                                                                    : QString()};
+                            .timeToLive = !m_header->canEditTimeToLive() ? unchangeableText()
+                                          : !m_key.current()             ? noValue
+                                                                         : QString()};
     if (std::exchange(m_refusals, refusals) != refusals)
         emit refusalsChanged();
 }

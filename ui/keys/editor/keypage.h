@@ -8,30 +8,22 @@
 #include <QWidget>
 
 class QStackedWidget;
-class QToolButton;
 
 namespace etcdscope {
 
 class AppLinks;
 class CommandPlaces;
 class EditorStack;
-class EmptyView;
-class KeyFacts;
 class KeyFooter;
 class KeyFormat;
-class KeyLabel;
+class KeyHeader;
 class KeyMessages;
-class LeaseNote;
-class LeasePanel;
+class KeyNotice;
 class Link;
-class LockObserver;
 class MessageBar;
 class OpenKey;
 class OpenTabs;
-class Remark;
 class SaveSheet;
-class SimilarNames;
-class TimeToLivePanel;
 class ValueFiles;
 class WriteTarget;
 struct WriteOutcome;
@@ -126,9 +118,6 @@ private:
     void showDraft();
     void showValue();
     void showFacts();
-    void showNotice();
-    void showSimilarNames();
-    [[nodiscard]] bool mayWriteUnread() const;
     void followed(qint64 fromRevision);
     void written(const WriteOutcome &outcome, bool isDeletion);
     [[nodiscard]] bool refusesEdit();
@@ -140,22 +129,13 @@ private:
     void updateRefusals();
 
     OpenKey &m_key;
-    WriteTarget &m_target;
     const CommandPlaces &m_actions;
     Refusals m_refusals;
     QHash<QByteArray, QByteArray> m_viewers; // the id of the viewer that the person chose, by key
     bool m_focusWhenRead = false;
     bool m_isResolving = false;
-    bool m_hasLog = false; // of a data directory, where a key that is gone may still be found
 
-    QToolButton *m_history;
-    KeyLabel *m_title;
-    KeyFacts *m_facts;
-    TimeToLivePanel *m_timeToLive = nullptr; // where keys have one
-    LeasePanel *m_lease = nullptr;           // where keys have leases
-    LeaseNote *m_leaseNote = nullptr;        // in place of m_lease, in a snapshot
-    const LockObserver *m_locks = nullptr;   // null if the store has no locks
-    Remark *m_lock = nullptr;
+    KeyHeader *m_header = nullptr;
     AppLinks *m_links = nullptr;
     MessageBar *m_message;
     KeyMessages *m_messages;
@@ -167,8 +147,7 @@ private:
     ValueFiles *m_files;
     SaveSheet *m_save;
     QAction *m_showFault = nullptr; // for ActionRegistry, when it explains why the edit cannot be saved
-    EmptyView *m_notice;
-    SimilarNames *m_similar; // of a key that does not exist
+    KeyNotice *m_notice;
     KeyFooter *m_footer;
     KeyFormat *m_format = nullptr;
 };
