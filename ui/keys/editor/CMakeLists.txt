@@ -7,8 +7,12 @@ etcdscope_module(
   applinks.h
   editorstack.cpp
   editorstack.h
+  expiryfields.cpp
+  expiryfields.h
   filebases.cpp
   filebases.h
+  keycreation.cpp
+  keycreation.h
   keyfacts.cpp
   keyfacts.h
   keyfooter.cpp
@@ -29,7 +33,6 @@ etcdscope_module(
   keytabbar.h
   newkeypage.cpp
   newkeypage.h
-  newkeypagewriting.cpp
   objectpanel.cpp
   objectpanel.h
   savesheet.cpp

@@ -4,15 +4,14 @@
 #include "core/base/printable.h"
 #include "core/edit/writes/guard/writevalidation.h"
 #include "core/edit/writes/keyspace.h"
-#include "core/values/content/secrets/keptmasks.h"
 #include "core/values/preferences/preferences.h"
 #include "ui/edit/values/valueeditor.h"
 #include "ui/edit/values/valuefiles.h"
 #include "ui/edit/values/valueproblems.h"
 #include "ui/keys/editor/appcompleter.h"
+#include "ui/keys/editor/expiryfields.h"
 #include "ui/keys/editor/targetname.h"
 #include "ui/keys/tables/rowpanel.h"
-#include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/formatname.h"
 #include "ui/text/keytext.h"
@@ -25,7 +24,6 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/style/flatstyle.h"
 #include "ui/widgets/style/palette.h"
-#include "ui/workspace/fields/timetolivefield.h"
 #include "ui/workspace/fields/typedtext.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheets/formkeys.h"
@@ -86,7 +84,6 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
                        QWidget *parent)
     : QWidget(parent)
     , m_preferences(keys.preferences())
-    , m_writer(keys.writer())
     , m_pending(keys.pending())
     , m_drafts(keys.drafts())
     , m_target(target)
@@ -94,10 +91,10 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
     , m_stager(keys)
     , m_separator(keys.index().separator())
     , m_message(new MessageBar(this))
+    , m_creation(new KeyCreation(keys, features, *m_message, this))
     , m_key(new QLineEdit(this))
     , m_keyProblem(new QLabel(this))
-    , m_timeToLive(new TimeToLiveField(true, this))
-    , m_lease(new QLineEdit(this))
+    , m_expiry(new ExpiryFields(*this))
     , m_make(new QComboBox(this))
     , m_title(new QLabel(this))
     , m_keyLabel(new QLabel(this))
@@ -121,7 +118,6 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
     m_key->setAccessibleName(tr("Key"));
     m_key->setFont(monospaceFont());
     m_keyLabel->setBuddy(m_key);
-    m_timeToLive->setObjectName(QStringLiteral("newKeyTimeToLive"));
     m_make->setObjectName(QStringLiteral("newKeyMake"));
     m_make->setAccessibleName(tr("Type"));
     m_make->addItem(tr("Key"), int(Make::Key));
@@ -132,12 +128,6 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
     m_keyProblem->setObjectName(QStringLiteral("newKeyProblem"));
     m_keyProblem->setTextFormat(Qt::PlainText);
     m_keyProblem->setWordWrap(true);
-    m_lease->setObjectName(QStringLiteral("newKeyLease"));
-    m_lease->setAccessibleName(tr("Lease"));
-    m_lease->setFont(monospaceFont());
-    m_lease->setPlaceholderText(tr("Lease ID"));
-    m_lease->setToolTip(
-        tr("Lease ID as shown by etcdctl (hexadecimal). The key is deleted when the lease expires."));
     m_files->setObjectName(QStringLiteral("newKeyFiles"));
     m_fileMessage->setObjectName(QStringLiteral("newKeyFileMessage"));
     m_limit->setObjectName(QStringLiteral("newKeyLimit"));
@@ -156,20 +146,8 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
         form->addRow(tr("T&ype:"), m_make);
     form->addRow(m_keyLabel, m_key);
     form->addRow(QString(), m_keyProblem);
-    auto *const timeLabel = new QLabel(tr("&TTL:"), this);
-    timeLabel->setBuddy(m_timeToLive);
-    auto *const leaseLabel = new QLabel(tr("or &lease:"), this);
-    leaseLabel->setBuddy(m_lease);
-    leaseLabel->setVisible(features.leases);
-    auto *const expiry = new QHBoxLayout;
-    expiry->setSpacing(8);
-    expiry->addWidget(m_timeToLive, 3);
-    expiry->addWidget(leaseLabel);
-    expiry->addWidget(m_lease, 2);
-    form->addRow(timeLabel, expiry);
-    form->addRow(QString(), m_timeToLive->makeEndNote());
+    m_expiry->addTo(*form, features.leases);
     m_make->setVisible(m_make->count() > 1);
-    m_lease->setVisible(features.leases);
     setButtonRole(*m_create, ButtonRole::Main);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     head->parts().addWidget(m_title, 1);
@@ -204,8 +182,7 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
     connect(&m_value->problems(), &ValueProblems::changed, this, &NewKeyPage::problemsChanged);
     connect(m_key, &QLineEdit::textChanged, this, &NewKeyPage::followRule);
     connect(m_key, &QLineEdit::textChanged, this, &NewKeyPage::check);
-    connect(m_lease, &QLineEdit::textChanged, this, &NewKeyPage::check);
-    connect(m_timeToLive, &QComboBox::editTextChanged, this, &NewKeyPage::check);
+    connect(m_expiry, &ExpiryFields::changed, this, &NewKeyPage::check);
     connect(m_make, &QComboBox::currentIndexChanged, this, &NewKeyPage::makeChanged);
     connect(&target, &WriteTarget::changed, this, &NewKeyPage::check);
     connect(m_value, &ValueEditor::edited, this, [this](const QByteArray &value) {
@@ -214,7 +191,7 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
         check();
     });
     connect(m_key, &QLineEdit::returnPressed, m_value, &ValueEditor::focusViewer);
-    connect(m_lease, &QLineEdit::returnPressed, m_value, &ValueEditor::focusViewer);
+    connect(m_expiry, &ExpiryFields::leaseEntered, m_value, &ValueEditor::focusViewer);
     m_stageButton->setObjectName(QStringLiteral("newKeyStage"));
     addStageKey(*this, *m_stageButton);
     connect(m_stageButton, &QPushButton::clicked, this, &NewKeyPage::stage);
@@ -236,9 +213,26 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
                 m_value->setEditable(true);
                 m_message->showMessage(Severity::Warning, RowPanel::refusalText(refusal, edit.layout));
             });
+    connectCreation();
     connect(m_key, &QLineEdit::textEdited, this, &NewKeyPage::followName);
     connect(&m_drafts, &DraftStore::newKeyRestored, this, &NewKeyPage::showDraft);
     showDraft();
+}
+
+void NewKeyPage::connectCreation()
+{
+    connect(m_creation, &KeyCreation::writingChanged, this, [this] {
+        m_value->setEditable(!m_creation->isWriting());
+        check();
+    });
+    connect(m_creation, &KeyCreation::created, this, [this](const QByteArray &key, Position position) {
+        m_discarded = {};
+        clear();
+        emit created(key, position);
+    });
+    connect(m_creation, &KeyCreation::openRequested, this, &NewKeyPage::openRequested);
+    connect(m_creation, &KeyCreation::unreadWriteRequested, this,
+            [this] { startCreation(KeyCreation::Kind::UnreadKey, readTypedKey(name()).bytes); });
 }
 
 void NewKeyPage::showDraft()
@@ -249,24 +243,19 @@ void NewKeyPage::showDraft()
     if (draft.kind == qint32(Make::Key) && draft.name.endsWith(QLatin1Char(m_separator)))
         m_prefilled = draft.name;
     setName(draft.name);
-    m_lease->setText(draft.lease);
-    if (!draft.timeToLive.isEmpty())
-        m_timeToLive->setEditText(draft.timeToLive);
+    m_expiry->setTexts(draft.timeToLive, draft.lease);
     m_make->setCurrentIndex(std::max(m_make->findData(draft.kind), 0));
     makeChanged();
 }
 
 void NewKeyPage::storeDraft()
 {
-    // The word for "no TTL" depends on the language.
-    const bool hasTime = m_timeToLive->seconds() || !m_timeToLive->problem().isEmpty();
-    m_pending.updateNewKey(isEmpty()
-                               ? NewKeyDraft()
-                               : NewKeyDraft{.name = name(),
-                                             .value = m_value->value(),
-                                             .timeToLive = hasTime ? m_timeToLive->currentText() : QString(),
-                                             .lease = m_lease->text(),
-                                             .kind = qint32(make())});
+    m_pending.updateNewKey(isEmpty() ? NewKeyDraft()
+                                     : NewKeyDraft{.name = name(),
+                                                   .value = m_value->value(),
+                                                   .timeToLive = m_expiry->timeToLiveText(),
+                                                   .lease = m_expiry->leaseText(),
+                                                   .kind = qint32(make())});
 }
 
 /// A whole path that is typed or pasted behind the suggested folder replaces that folder.
@@ -315,8 +304,7 @@ void NewKeyPage::makeChanged()
         m_title->setText(tr("New key in slot %1").arg(slotNumber(m_table->scope.prefix)));
         m_key->setPlaceholderText(formatName(m_table->keyType.name()));
     }
-    m_timeToLive->setEnabled(!m_table);
-    m_lease->setEnabled(!m_table);
+    m_expiry->setEnabled(!m_table);
     m_create->setVisible(!m_table);
     m_key->setAccessibleName(kind == Make::Key ? tr("Key") : tr("Directory"));
     m_value->setVisible(kind != Make::Directory);
@@ -376,8 +364,7 @@ void NewKeyPage::useTypedTable(const TableLayout &table, const TableRow *example
     m_key->selectAll();
     if (wasEmpty)
         m_suggested = m_prefilled = name();
-    m_timeToLive->setSeconds(std::nullopt);
-    m_lease->clear();
+    m_expiry->clear();
     makeChanged();
 }
 
@@ -410,21 +397,6 @@ void NewKeyPage::focusKey()
     m_key->end(false);
 }
 
-std::optional<LeaseChoice> NewKeyPage::lease() const
-{
-    const QString text = m_lease->text().trimmed();
-    if (text.isEmpty())
-        return LeaseChoice::detach();
-    const qint64 id = readLease(text).value_or(0);
-    return id != 0 ? std::optional(LeaseChoice::attach(id)) : std::nullopt;
-}
-
-TimeToLive NewKeyPage::timeToLive() const
-{
-    const auto seconds = m_timeToLive->seconds();
-    return seconds ? TimeToLive::of(*seconds) : TimeToLive::none();
-}
-
 /// A directory may be typed with the separator at its end or without.
 QString NewKeyPage::nameProblem(const QByteArray &name) const
 {
@@ -445,7 +417,7 @@ QString NewKeyPage::problem() const
         return typed.problem;
     if (const QString wrong = nameProblem(typed.bytes); !wrong.isEmpty())
         return wrong;
-    if (const QString wrong = m_timeToLive->problem(); !wrong.isEmpty())
+    if (const QString wrong = m_expiry->timeToLiveProblem(); !wrong.isEmpty())
         return wrong;
     if (make() != Make::Directory) {
         if (m_value->flush(); m_value->isBlocked())
@@ -453,11 +425,7 @@ QString NewKeyPage::problem() const
         if (const QString wrong = valueProblem(m_features, m_value->value()); !wrong.isEmpty())
             return wrong;
     }
-    if (m_timeToLive->seconds() && !m_lease->text().trimmed().isEmpty())
-        return tr("Enter a TTL or a lease, not both. A TTL grants a new lease.");
-    if (!lease())
-        return noLeaseText(m_lease->text());
-    return {};
+    return m_expiry->leaseProblem();
 }
 
 void NewKeyPage::check()
@@ -467,7 +435,7 @@ void NewKeyPage::check()
     m_value->problems().setLease(entryOf(typedWrite()).lease.stored());
     const QString wrong = problem();
     const QString shown = readTypedKey(name()).shown;
-    if (m_key->text().isEmpty() && m_lease->text().isEmpty())
+    if (m_key->text().isEmpty() && m_expiry->leaseText().isEmpty())
         m_keyProblem->clear(); // an empty form is no mistake yet
     else if (wrong.isEmpty() && !shown.isEmpty())
         m_keyProblem->setText(tr("Key to create: %1", "other bytes than what was typed").arg(shown));
@@ -476,8 +444,8 @@ void NewKeyPage::check()
     m_keyProblem->setVisible(!m_keyProblem->text().isEmpty());
     const QString refusal = m_target.refusal();
     m_stageButton->setVisible(make() != Make::KeyInOrder);
-    m_stageButton->setEnabled(wrong.isEmpty() && !m_creating.isActive());
-    m_create->setEnabled(wrong.isEmpty() && refusal.isEmpty() && !m_creating.isActive());
+    m_stageButton->setEnabled(wrong.isEmpty() && !m_creation->isWriting());
+    m_create->setEnabled(wrong.isEmpty() && refusal.isEmpty() && !m_creation->isWriting());
     m_create->setToolTip(plainToolTip(refusal.isEmpty() ? wrong : refusal));
 }
 
@@ -485,8 +453,8 @@ Write NewKeyPage::typedWrite() const
 {
     const QByteArray key = readTypedKey(name()).bytes;
     if (make() == Make::Key)
-        return Write::create(key, m_value->value(), lease().value_or(LeaseChoice::detach()), timeToLive());
-    return Write::makeDirectory(key.endsWith('/') ? key : key + '/', timeToLive());
+        return Write::create(key, m_value->value(), m_expiry->lease(), m_expiry->timeToLive());
+    return Write::makeDirectory(key.endsWith('/') ? key : key + '/', m_expiry->timeToLive());
 }
 
 void NewKeyPage::followRule()
@@ -529,14 +497,87 @@ void NewKeyPage::problemsChanged()
         hasProblems() ? m_value->goToProblem() : write();
 }
 
+/// Asks for a name if nobody has chosen the one in the form, and returns whether it did. The message offers
+/// to repeat `action` with that name. The server names an in-order key, and a typed table suggests a whole
+/// key.
+bool NewKeyPage::refusesPrefilledName(QPushButton *action)
+{
+    if (m_prefilled.isEmpty() || name() != m_prefilled || make() == Make::KeyInOrder ||
+        (m_table && !isEmpty()))
+        return false;
+    m_message->showMessage(Severity::Warning,
+                           tr("Enter a name first. “%1” was only prefilled.").arg(m_key->text().left(200)));
+    connect(m_message->addButton(tr("Use This Name"), QStringLiteral("newKeyUsePrefilled")),
+            &QPushButton::clicked, this, [this, action] {
+                m_message->dismiss();
+                m_prefilled.clear();
+                action == m_create ? create(false) : action->click();
+            });
+    focusKey();
+    return true;
+}
+
+/// Only a click on "Create Anyway" writes a value with problems.
+void NewKeyPage::create(bool isClicked)
+{
+    if (!m_create->isEnabled() || refusesPrefilledName(m_create))
+        return;
+    m_value->flush();
+    if (make() == Make::Directory || (isClicked && hasProblems() && m_value->problems().isCurrent()))
+        return write();
+    m_createsWhenChecked = true;
+    m_value->problems().checkNow();
+}
+
+void NewKeyPage::write()
+{
+    const KeyCreation::Kind kind = make() == Make::Key          ? KeyCreation::Kind::Key
+                                   : make() == Make::KeyInOrder ? KeyCreation::Kind::KeyInOrder
+                                                                : KeyCreation::Kind::Directory;
+    startCreation(kind, typedWrite().key);
+}
+
+void NewKeyPage::startCreation(KeyCreation::Kind kind, const QByteArray &key)
+{
+    if (!m_create->isEnabled())
+        return;
+    m_creation->start({.kind = kind,
+                       .key = key,
+                       .value = m_value->value(),
+                       .lease = m_expiry->lease(),
+                       .typedLease = m_expiry->leaseText().trimmed(),
+                       .timeToLive = m_expiry->timeToLive()},
+                      consent());
+}
+
+void NewKeyPage::stage()
+{
+    if (refusesPrefilledName(m_stageButton))
+        return;
+    Write typed = typedWrite();
+    typed.isTyped = true;
+    m_pending.copyMasks({}, typed.key);
+    if (m_table) {
+        m_value->setEditable(false); // what is typed meanwhile would be cleared
+        if (m_stager.editsUnderWay() == 0)
+            m_stager.stage({RowStager::Edit::Kind::Create, *m_table, {{typed.key, typed.value}}});
+        return;
+    }
+    if (m_pending.hasValue(typed.key) || m_pending.add({sharedChange({typed})}) > 0)
+        return m_message->showMessage(
+            Severity::Warning,
+            tr("This key already has a staged change or an unsaved edit. Your text is kept."));
+    clear();
+    typed.isDirectory() ? emit cancelled() : emit openRequested(typed.key);
+}
+
 void NewKeyPage::clear()
 {
     m_suggested.clear();
     m_prefilled.clear();
     m_suggestedValue.clear();
     setName({});
-    m_lease->clear();
-    m_timeToLive->setSeconds(std::nullopt);
+    m_expiry->clear();
     m_value->openValue({}, textViewer, maskedEncoding(m_preferences));
     m_message->dismiss();
     m_files->leave();
@@ -552,8 +593,7 @@ void NewKeyPage::requestStage()
 
 void NewKeyPage::editTimeToLive()
 {
-    m_timeToLive->setFocus(Qt::OtherFocusReason);
-    m_timeToLive->lineEdit()->selectAll();
+    m_expiry->focusTimeToLive();
 }
 
 void NewKeyPage::loadFile()

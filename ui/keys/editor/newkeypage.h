@@ -2,9 +2,9 @@
 #pragma once
 
 #include "core/apps/tables/rowstager.h"
-#include "core/base/async/call.h"
 #include "core/edit/writes/draft.h"
 #include "core/edit/writes/keywriter.h"
+#include "ui/keys/editor/keycreation.h"
 
 #include <QWidget>
 
@@ -17,12 +17,12 @@ class QPushButton;
 
 namespace etcdscope {
 
+class ExpiryFields;
 class KeySpace;
 class MessageBar;
 class OpenTabs;
 class Preferences;
 class PendingChanges;
-class TimeToLiveField;
 class ValueEditor;
 class ValueFiles;
 class WriteTarget;
@@ -79,8 +79,10 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    void connectCreation();
     void create(bool isClicked);
     void write();
+    void startCreation(KeyCreation::Kind kind, const QByteArray &key);
     [[nodiscard]] bool refusesPrefilledName(QPushButton *action);
     void problemsChanged();
     [[nodiscard]] bool hasProblems() const;
@@ -92,9 +94,6 @@ private:
     [[nodiscard]] QString name() const;
     void setName(const QString &name);
     [[nodiscard]] Write typedWrite() const;
-    void writeUnread();
-    void await(quint64 run);
-    void finished(const WriteOutcome &outcome);
     void check();
     void storeDraft();
     void showDraft();
@@ -102,23 +101,16 @@ private:
     void followName(const QString &name);
     void clear();
     void cancel();
-    [[nodiscard]] std::optional<LeaseChoice> lease() const;
     [[nodiscard]] QString problem() const;
     [[nodiscard]] QString nameProblem(const QByteArray &name) const;
-    [[nodiscard]] TimeToLive timeToLive() const;
     [[nodiscard]] Make make() const;
     void makeChanged();
-    void failed(const Error &error);
-    void unknown(const WriteOutcome &outcome);
 
     Preferences &m_preferences;
-    KeyWriter &m_writer;
     PendingChanges &m_pending;
     const DraftStore &m_drafts;
     WriteTarget &m_target;
     const StoreFeatures m_features;
-    Call<WriteOutcome> m_creating;
-    bool m_isUnread = false;           // what is being written was not compared
     bool m_createsWhenChecked = false; // unless the validator finds a problem
     NewKeyDraft m_discarded;           // offered when the empty form opens again
     QString m_suggested;
@@ -129,10 +121,10 @@ private:
     bool m_isNameUntouched = false; // since it was suggested
     const char m_separator;
     MessageBar *m_message;
+    KeyCreation *m_creation;
     QLineEdit *m_key;
     QLabel *m_keyProblem;
-    TimeToLiveField *m_timeToLive;
-    QLineEdit *m_lease; // instead of a time to live
+    ExpiryFields *m_expiry;
     QComboBox *m_make;
     QLabel *m_title;
     QLabel *m_keyLabel;
