@@ -139,6 +139,8 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
                 QMetaObject::invokeMethod(this, report, Qt::QueuedConnection);
             });
     connect(m_tree, &KeyTreeView::keyActivated, this, &KeyBrowser::keyActivated);
+    for (const QAbstractItemView *const list : m_stack->findChildren<QAbstractItemView *>())
+        connect(list, &QAbstractItemView::clicked, this, &KeyBrowser::rowClicked);
     connect(m_tree, &KeyTreeView::menuRequested, this, &KeyBrowser::menuRequested);
     connect(m_load, &LoadLine::refreshRequested, this, &KeyBrowser::refreshRequested);
     connect(m_load, &LoadLine::everythingRequested, this, &KeyBrowser::everythingRequested);

@@ -124,6 +124,8 @@ public:
 signals:
     /// The user has moved to another row.
     void targetChanged(const etcdscope::KeyTarget &target);
+    /// The user has clicked a row of the tree or the results, which may have been current already.
+    void rowClicked();
     /// Other rows may be selected. Emitted from the event loop.
     void selectionSettled();
     /// The person wants to work on the key.
