@@ -19,7 +19,7 @@ bool Location::isSamePlace(const Location &other) const
 /// Whether the current location stays in the history when the user goes on to `next`.
 bool LocationHistory::isWorthKeeping(const Location &next) const
 {
-    const bool leavesView = next.page != m_current.page || next.past || next.tool;
+    const bool leavesView = next.page != m_current.page || next.past || next.tool != Location::Tool::None;
     return !m_current.page.isEmpty() && (!m_current.isEmpty() || leavesView);
 }
 

@@ -7,9 +7,7 @@
 
 #include <QByteArrayList>
 #include <QList>
-#include <QPointer>
 #include <QString>
-#include <QWidget>
 
 #include <functional>
 #include <memory>
@@ -18,7 +16,7 @@
 namespace etcdscope {
 
 /// Where the user is in a connection's tab: the page, its search, the item that it shows, and the selected
-/// rows.
+/// rows. It is a value, and refers to no widget.
 struct Location
 {
     enum class Kind { Nothing, Key, Folder, Slot };
@@ -27,6 +25,8 @@ struct Location
         TypedName, ///< the user typed the name, which may turn out to be a folder that is not loaded yet
         Table,     ///< opened from a row of a folder's table, to which Back returns
     };
+    /// A view that is shown in place of the item.
+    enum class Tool { None, History, Comparison, Replace };
 
     QByteArray page = {}; ///< WorkspaceSpec::id
     Api api = Api::V3;
@@ -34,20 +34,23 @@ struct Location
     /// On Keys, the key, or the prefix of the folder or typed table (Slot). Elsewhere, the id of a row.
     QByteArray name = {};
     QueryText query = {};
-    QPointer<QWidget> tool = {}; ///< a view that is shown in place of the item, such as its history
+    Tool tool = Tool::None;
     std::shared_ptr<const Destination> past = {}; ///< set while the tree of the past is shown
 
     // The members below do not make another place.
     Origin origin = Origin::Other;
     QList<std::pair<QByteArray, Kind>> rows = {}; ///< selected in the tree or the results
     QByteArrayList tableRows = {};                ///< selected in a folder's table
-    /// Set while a form hides the item, or the item hides the list. Back first calls this to undo that.
-    std::function<void()> uncover = {};
+    /// Whether a form hides the item, or the item hides the list. Back then calls Workspace::uncover() first.
+    bool isCovered = false;
     QString whyNotLeave = {}; ///< translated; disables Back and Forward
 
     [[nodiscard]] bool isSamePlace(const Location &other) const;
     /// Whether the page shows no item and no search.
-    [[nodiscard]] bool isEmpty() const { return name.isEmpty() && query.isEmpty() && !tool && !past; }
+    [[nodiscard]] bool isEmpty() const
+    {
+        return name.isEmpty() && query.isEmpty() && tool == Tool::None && !past;
+    }
 };
 
 /// The current location, with those that Back and Forward lead to.

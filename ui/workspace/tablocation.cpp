@@ -89,7 +89,7 @@ void TabLocation::recordMove(Arrival arrival)
         if (m_jump == Jump::Begun && !location.isSamePlace(current()))
             m_jump = Jump::Moved;
     }
-    if (m_jump != Jump::Moved && location.uncover && !current().uncover)
+    if (m_jump != Jump::Moved && location.isCovered && !current().isCovered)
         m_isAfterPageJump = false;
     m_history.visit(location, arrival);
     updateActions();
@@ -111,7 +111,7 @@ void TabLocation::renameKeys(Api api, const LocationHistory::NewName &newName)
 
 bool TabLocation::backUncovers() const
 {
-    return current().uncover && !m_isAfterPageJump;
+    return current().isCovered && !m_isAfterPageJump;
 }
 
 /// Unlike turning to another item, this keeps what was typed into the sheet. Returns false without a sheet.
@@ -130,8 +130,8 @@ void TabLocation::goBack()
     const bool wasAfterPageJump = m_isAfterPageJump;
     if (putSheetAside() && !wasAfterPageJump)
         return;
-    if (const auto uncover = current().uncover; backUncovers())
-        uncover();
+    if (Workspace *const page = m_pages.value(m_pageId); page && backUncovers())
+        page->uncover();
     else if (m_history.goBack())
         showCurrent();
 }

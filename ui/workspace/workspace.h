@@ -57,6 +57,8 @@ public:
     virtual void fillLocation(Location & /*location*/) const {}
     /// Shows a location from fillLocation() again. The page is in front by then.
     virtual void showLocation(const Location & /*location*/) {}
+    /// Takes away the cover that fillLocation() has reported with Location::isCovered.
+    virtual void uncover() {}
     /// The keys that the Key menu acts on while this page is in front. Emit selectionChanged() for them.
     [[nodiscard]] virtual PageSelection selectedKeys() const { return {}; }
 

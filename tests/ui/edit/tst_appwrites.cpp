@@ -147,7 +147,7 @@ private slots:
 
         SelectedKeys traefik;
         traefik.parts = {BulkPart::directory("traefik/", '/')};
-        view().panel().showDelete(traefik, QueryText{{u"middlewares/token"_s}});
+        view().panel().forms().openDelete(traefik, QueryText{{u"middlewares/token"_s}});
         QVERIFY(lists("bulkDeleteProblems", "Middleware “token” is used by http/routers/api/"));
         QVERIFY(!problems("bulkDeleteProblems").contains("staff"));
     }

@@ -132,7 +132,7 @@ protected:
         for (int left = 1 + dice.bounded(4); left > 0; --left) {
             const QByteArray id = chance(60) ? "go.back" : chance(60) ? "go.forward" : "keys.parent";
             const Location from = location();
-            const bool wasCovered = from.uncover != nullptr;
+            const bool wasCovered = from.isCovered;
             if (!run(id))
                 continue;
             settle();

@@ -158,9 +158,14 @@ void UsageWorkspace::selectRow(const QByteArray &name, bool isFolder)
 
 void UsageWorkspace::fillLocation(Location &location) const
 {
-    if (auto *const map = m_breakdown ? &m_breakdown->treemap() : nullptr;
-        map && map->canGoBack() && map->isVisibleTo(this))
-        location.uncover = [map] { map->goBack(); };
+    const auto *const map = m_breakdown ? &m_breakdown->treemap() : nullptr;
+    location.isCovered = map && map->canGoBack() && map->isVisibleTo(this);
+}
+
+void UsageWorkspace::uncover()
+{
+    if (m_breakdown)
+        m_breakdown->treemap().goBack();
 }
 
 QJsonObject UsageWorkspace::saveState() const

@@ -34,6 +34,7 @@ public:
     /// Selects the key or folder that `destination` names, or the largest consumer if it names none.
     void showItem(const Destination &destination) override;
     void fillLocation(Location &location) const override;
+    void uncover() override;
     [[nodiscard]] QJsonObject saveState() const override;
     void restoreState(const QJsonObject &state) override;
 

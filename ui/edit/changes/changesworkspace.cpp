@@ -296,8 +296,12 @@ void ChangesWorkspace::showItem(const Destination &destination)
 
 void ChangesWorkspace::fillLocation(Location &location) const
 {
-    if (ChangesView &view = openView(); view.showsTransaction())
-        location.uncover = [&view] { view.showStage(); };
+    location.isCovered = openView().showsTransaction();
+}
+
+void ChangesWorkspace::uncover()
+{
+    openView().showStage();
 }
 
 PageSelection ChangesWorkspace::selectedKeys() const

@@ -38,6 +38,7 @@ public:
     void bringToFront(const QWidget &part) override;
     void showItem(const Destination &destination) override;
     void fillLocation(Location &location) const override;
+    void uncover() override;
     [[nodiscard]] PageSelection selectedKeys() const override;
     void showJob(const Job &job) override;
     bool actUnseen(const Destination &destination) override;

@@ -47,6 +47,10 @@ etcdscope_module(
   parts/folderpage.h
   parts/foldersorter.cpp
   parts/foldersorter.h
+  parts/keyforms.cpp
+  parts/keyforms.h
+  parts/keylist.cpp
+  parts/keylist.h
   parts/keynavigator.cpp
   parts/keynavigator.h
   parts/keypanel.cpp

@@ -93,10 +93,8 @@ KeySpaceView::~KeySpaceView()
 {
     m_panel->flush();
     m_commands->unbind();
-    m_browser->disconnect(m_navigator);
+    m_navigator->disconnectParts();
     m_browser->disconnect(this);
-    m_panel->disconnect(m_navigator);
-    QCoreApplication::instance()->disconnect(m_navigator);
     m_external->close();
 }
 
@@ -213,7 +211,7 @@ void KeySpaceView::connectParts()
     connect(&m_session, &Session::rightsChanged, this, &KeySpaceView::rightsChanged);
     connect(&m_keys.feed(), &LiveFeed::stateChanged, this, &KeySpaceView::rightsChanged);
     rightsChanged();
-    connect(m_panel, &KeyPanel::created, this, [this](const QByteArray &key, Position position) {
+    connect(&m_panel->forms(), &KeyForms::created, this, [this](const QByteArray &key, Position position) {
         goToKey(key);
         m_navigator->focusValue();
         emit messageRequested(

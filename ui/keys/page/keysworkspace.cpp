@@ -123,6 +123,11 @@ void KeysWorkspace::fillLocation(Location &location) const
         openView().navigator().fillLocation(location);
 }
 
+void KeysWorkspace::uncover()
+{
+    openView().navigator().uncover();
+}
+
 void KeysWorkspace::showLocation(const Location &location)
 {
     if (location.past && (!m_past || location.past != m_pastDestination)) {

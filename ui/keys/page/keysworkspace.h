@@ -42,6 +42,7 @@ public:
     void bringToFront(const QWidget &part) override;
     void showItem(const Destination &destination) override;
     void fillLocation(Location &location) const override;
+    void uncover() override;
     void showLocation(const Location &location) override;
     void showJob(const Job &job) override;
     [[nodiscard]] Finder *finder() const override;

@@ -72,8 +72,8 @@ void KeyPaste::preview() const
     }
     m_navigator.panel().page().flush();
     if (m_source == &m_navigator && m_navigator.keys().store().features().transactions) {
-        m_navigator.turnToPanel().showRename(m_selection, m_isMove ? BulkKind::Rename : BulkKind::Duplicate,
-                                             to);
+        m_navigator.turnToPanel().forms().openRename(m_selection,
+                                                     m_isMove ? BulkKind::Rename : BulkKind::Duplicate, to);
         return;
     }
     const PasteRequest request{
@@ -106,7 +106,7 @@ void KeyPaste::showDeleteOriginals(KeyNavigator &source, const ToOriginals &requ
     originals.copied = request.copied;
     for (const KeyRange &range : request.ranges.within(source.keys().feed().ranges()))
         originals.parts.push_back({range, {}});
-    source.turnToPanel().showDelete(originals);
+    source.turnToPanel().forms().openDelete(originals);
 }
 
 } // namespace etcdscope

@@ -37,7 +37,7 @@ void startNewKeyHere(const KeyContext &context, bool isDirectory, bool resumes =
                                   ? name
                                   : name.first(name.lastIndexOf(context.separator()) + 1);
     context.navigator.startNewKey(resumes ? QByteArray() : folder, isDirectory);
-    if (NewKeyPage *const form = context.panel.shownForm(); form && typed)
+    if (NewKeyPage *const form = context.panel.forms().shownForm(); form && typed)
         form->useTypedTable(typed->table().contents()->layout, typed->exampleRow());
 }
 
@@ -56,9 +56,9 @@ void startDelete(const KeyContext &context)
     const SelectedKeys &selected = context.selection;
     KeyPanel &panel = context.navigator.turnToPanel();
     if (selected.only.isKey() && !panel.writeTarget().asksToType(1))
-        panel.showDeleteKey(selected.only.bytes);
+        panel.forms().openDeleteKey(selected.only.bytes);
     else if (!selected.isEmpty())
-        panel.showDelete(selected);
+        panel.forms().openDelete(selected);
 }
 
 void startRename(const KeyContext &context, BulkKind kind)
@@ -68,7 +68,7 @@ void startRename(const KeyContext &context, BulkKind kind)
         return context.showStatus(KeyCommands::tr("Too many rows selected"));
     KeyPanel &panel = context.navigator.turnToPanel();
     if (!selected.isEmpty())
-        panel.showRename(selected, kind);
+        panel.forms().openRename(selected, kind);
 }
 
 void editTimeToLive(const KeyContext &context)
@@ -85,7 +85,7 @@ void editTimeToLive(const KeyContext &context)
     std::vector<QByteArray> keys;
     for (const KeyTarget &row : rows)
         keys.push_back(row.bytes);
-    context.navigator.turnToPanel().showTimeToLive(keys);
+    context.navigator.turnToPanel().forms().openTimeToLive(keys);
 }
 
 /// The lease of the target; 0 if it has none.

@@ -30,7 +30,7 @@ namespace {
 /// The New Key form, if it is on the screen and the command has a meaning for it; otherwise null.
 NewKeyPage *formFor(const KeyCommand &command, const KeyContext &context)
 {
-    NewKeyPage *const form = command.runInForm ? context.panel.shownForm() : nullptr;
+    NewKeyPage *const form = command.runInForm ? context.panel.forms().shownForm() : nullptr;
     return form && context.navigator.tab().shows(*form) ? form : nullptr;
 }
 

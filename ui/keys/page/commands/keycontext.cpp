@@ -68,7 +68,7 @@ char KeyContext::separator() const
 bool KeyContext::isOpenKey() const
 {
     return !isOnOtherPage() && !hasSeveral && target.isKey() && target.bytes == key.key() &&
-           !panel.shownForm();
+           !panel.forms().shownForm();
 }
 
 RowPanel *KeyContext::table() const

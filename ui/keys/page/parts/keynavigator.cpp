@@ -16,6 +16,7 @@
 #include "ui/keys/page/parts/commandtarget.h"
 #include "ui/keys/page/parts/folderpage.h"
 #include "ui/keys/page/parts/foldersorter.h"
+#include "ui/keys/page/parts/keylist.h"
 #include "ui/keys/page/parts/keypanel.h"
 #include "ui/keys/page/parts/keytabs.h"
 #include "ui/keys/tables/tablepanel.h"
@@ -24,9 +25,7 @@
 #include "ui/workspace/tablocation.h"
 #include "ui/workspace/workspace.h"
 
-#include <QAbstractItemView>
 #include <QApplication>
-#include <QScopedValueRollback>
 
 #include <chrono>
 #include <optional>
@@ -60,10 +59,7 @@ KeyNavigator::KeyNavigator(TabLocation &tab, OpenKey &key, KeyBrowser &browser, 
     , m_tabs(tabs)
     , m_parts(parts)
 {
-    connect(&parts, &ListAndPage::coversListChanged, this, [this] {
-        m_tab.recordMove(Arrival::Redirect);
-        updateSelection();
-    });
+    connect(&parts, &ListAndPage::coversListChanged, this, [this] { m_tab.recordMove(Arrival::Redirect); });
     connect(&tab, &TabLocation::targetChanged, this, &KeyNavigator::targetChanged);
     connectList();
     connectPanel();
@@ -73,12 +69,22 @@ KeyNavigator::KeyNavigator(TabLocation &tab, OpenKey &key, KeyBrowser &browser, 
     new FolderSorter(*this);
 }
 
+void KeyNavigator::disconnectParts()
+{
+    m_list->disconnect(this);
+    m_browser.disconnect(this);
+    m_panel.disconnect(this);
+    m_panel.forms().disconnect(this);
+    qApp->disconnect(this);
+}
+
 void KeyNavigator::connectList()
 {
-    connect(&m_browser, &KeyBrowser::targetChanged, this, &KeyNavigator::goToRow);
-    connect(&m_browser, &KeyBrowser::selectionSettled, this, &KeyNavigator::updateSelection);
-    for (const QAbstractItemView *const list : m_browser.lists()->findChildren<QAbstractItemView *>())
-        connect(list, &QAbstractItemView::clicked, this, &KeyNavigator::openClickedRow);
+    m_list = new KeyList(m_browser, m_parts, this);
+    connect(m_list, &KeyList::rowChosen, this, &KeyNavigator::goToRow);
+    connect(m_list, &KeyList::selectionChanged, this, &KeyNavigator::updateSelection);
+    connect(m_list, &KeyList::searchEdited, this, &KeyNavigator::addSearchToHistory);
+    connect(&m_browser, &KeyBrowser::rowClicked, this, &KeyNavigator::openClickedRow);
     connect(&m_browser, &KeyBrowser::keyActivated, this, [this](const QByteArray &key) {
         goToListedKey(key, historyArrivalKindForListedKey(false));
         focusValue();
@@ -87,13 +93,12 @@ void KeyNavigator::connectList()
     connect(&m_browser, &KeyBrowser::newKeyRequested, this,
             [this] { startNewKey(m_keys.feed().ranges().hull().begin); });
     connect(&m_browser, &KeyBrowser::resultsRequested, this, &KeyNavigator::actOnResults);
-    connect(&m_browser.search(), &SearchBar::changed, this, &KeyNavigator::addSearchToHistory);
     // Selected rows of a table win over their folder, so they must end when the user returns to the folder.
     // Leaving the search field is no such return.
     connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *former, const QWidget *now) {
-        const QScopedValueRollback showing(m_isShowing, true); // the history keeps the rows for Back
-        if (m_browser.lists()->isAncestorOf(now) && !m_browser.search().isAncestorOf(former))
-            m_panel.clearTableSelection();
+        const bool returns = m_browser.lists()->isAncestorOf(now) && !m_browser.search().isAncestorOf(former);
+        if (returns && m_panel.clearTableSelection())
+            emit targetChanged(); // the location is not recorded again, so Back still restores the rows
     });
 }
 
@@ -106,23 +111,17 @@ void KeyNavigator::connectPanel()
     connect(&m_panel.page(), &KeyPage::resolvingChanged, this,
             [this] { m_tab.recordMove(Arrival::Redirect); });
     connect(&m_panel, &KeyPanel::sheetLeft, this, &KeyNavigator::leaveSheet);
-    connect(&m_panel, &KeyPanel::tableSelectionChanged, this, [this] {
-        if (!m_isShowing)
-            recordSelection();
-        emit targetChanged();
-    });
-    connect(&m_panel, &KeyPanel::frontChanged, this, [this] {
-        if (m_isShowing)
-            return;
-        if (QWidget *const tool = m_panel.shownTool(); tool != m_location.tool) {
+    connect(&m_panel, &KeyPanel::tableSelectionChanged, this, &KeyNavigator::updateTableSelection);
+    connect(&m_panel, &KeyPanel::turned, this, [this] {
+        if (const Location::Tool tool = m_panel.shownTool(); tool != m_location.tool) {
             m_location.tool = tool;
-            m_tab.recordMove(tool ? Arrival::Choice : Arrival::Redirect);
+            m_tab.recordMove(tool != Location::Tool::None ? Arrival::Choice : Arrival::Redirect);
         }
         emit targetChanged();
     });
     connect(&m_panel, &KeyPanel::newKeyRequested, this, [this](const QByteArray &name) {
         startNewKey(name);
-        if (NewKeyPage *const form = m_panel.shownForm())
+        if (NewKeyPage *const form = m_panel.forms().shownForm())
             form->acceptName(name);
     });
     connect(&m_panel, &KeyPanel::folderRequested, this, &KeyNavigator::goToFolder);
@@ -133,7 +132,7 @@ void KeyNavigator::connectPanel()
         goTo(opened);
         m_panel.focusValue();
     });
-    connect(&m_panel, &KeyPanel::openRequested, this, [this](const QByteArray &key) {
+    connect(&m_panel.forms(), &KeyForms::openRequested, this, [this](const QByteArray &key) {
         goToKey(key);
         if (!m_parts.isAncestorOf(m_parts.window()->focusWidget())) // the clicked button is gone, so refocus
             focusList();
@@ -154,12 +153,10 @@ void KeyNavigator::connectTabs()
                      .query = m_browser.listedQuery(),
                      .tool = m_location.tool},
                     Arrival::Redirect);
-        showInList();
+        m_list->showLocation(m_location);
     });
     connect(&m_tabs, &KeyTabs::lastTabClosed, this, [this] {
-        m_isShowing = true; // focusing a list makes its first row current; do not open that row
-        focusList();
-        m_isShowing = false;
+        m_list->takeFocus();
         goTo({.query = m_browser.listedQuery()});
     });
     connect(&m_browser.tree(), &KeyTreeView::tabRequested, this,
@@ -200,16 +197,22 @@ void KeyNavigator::connectKeys()
     });
 }
 
-void KeyNavigator::fillLocation(Location &location)
+void KeyNavigator::fillLocation(Location &location) const
 {
     location = m_location;
     location.api = m_keys.store().api();
-    if (NewKeyPage *const form = m_panel.shownForm())
-        location.uncover = [form] { form->putAside(); };
-    else if (m_parts.coversList() && m_location.origin != Location::Origin::Table)
-        location.uncover = [this] { focusList(); };
+    location.isCovered =
+        m_panel.forms().shownForm() || (m_parts.coversList() && m_location.origin != Location::Origin::Table);
     if (m_panel.page().isResolving()) // it has the shortcuts of Back and Forward
         location.whyNotLeave = tr("Leave Resolve Conflicts first.");
+}
+
+void KeyNavigator::uncover()
+{
+    if (NewKeyPage *const form = m_panel.forms().shownForm())
+        form->putAside();
+    else
+        focusList();
 }
 
 /// The focus stays in the list or in the panel, but goes to the search field if the location is a search
@@ -224,7 +227,7 @@ void KeyNavigator::showLocation(const Location &location)
     own.origin = location.origin;
     goTo(own);
     const bool hasRow = shownTarget().isKey() && isAt(m_browser.currentTarget());
-    if (own.tool || !location.tableRows.isEmpty())
+    if (own.tool != Location::Tool::None || !location.tableRows.isEmpty())
         turnToPanel().focusValue();
     else if (!own.query.isEmpty() && !hasRow)
         turnToList().search().focusEnd();
@@ -244,8 +247,14 @@ void KeyNavigator::restoreSelection(const Location &location)
                       .bytes = name};
     }
     m_browser.selectRows(rows);
-    if (!location.tableRows.isEmpty() && !location.tool)
+    if (!location.tableRows.isEmpty() && location.tool == Location::Tool::None)
         m_panel.folderPage().table().selectKeys(location.tableRows);
+}
+
+void KeyNavigator::updateTableSelection()
+{
+    recordSelection();
+    emit targetChanged();
 }
 
 void KeyNavigator::recordSelection()
@@ -304,7 +313,7 @@ void KeyNavigator::actOnResults(ResultAction action)
     else if (action != ResultAction::Delete)
         Workspace::lead(&m_panel, resultDestination(action, scope, m_keys));
     else
-        turnToSheet().showDelete(searchedKeys(scope, m_keys), scope.query);
+        turnToSheet().forms().openDelete(searchedKeys(scope, m_keys), scope.query);
 }
 
 void KeyNavigator::setLocation(Location location, Arrival arrival)
@@ -318,51 +327,32 @@ void KeyNavigator::setLocation(Location location, Arrival arrival)
 void KeyNavigator::goTo(const Location &destination, Arrival arrival)
 {
     setLocation(destination, arrival);
-    showInList();
+    m_list->showLocation(m_location);
     showInPanel();
-}
-
-void KeyNavigator::showInList()
-{
-    const QScopedValueRollback showing(m_isShowing, true);
-    const bool isKey = m_location.kind == Location::Kind::Key;
-    m_browser.showItem(
-        {.kind = isKey ? KeyTarget::Kind::Key : KeyTarget::Kind::Directory, .bytes = m_location.name},
-        m_location.query);
 }
 
 void KeyNavigator::showInPanel()
 {
     const Location at = location();
-    const bool wasShowing = std::exchange(m_isShowing, true);
+    // A widget that the panel hides may pass the focus to the list, which then makes its first row current.
+    QSignalBlocker quietList(m_list);
     m_panel.page().flush();
     if (at.kind == Location::Kind::Key) {
         const RowDetails *const details = m_browser.tree().keys().details();
         const ValuePreviews::Preview *const preview = details ? details->value(at.name) : nullptr;
         m_tabs.open(at.name, preview ? preview->entry : std::nullopt);
-        m_panel.showKey();
     } else {
         m_key.close();
-        if (at.kind == Location::Kind::Folder || at.kind == Location::Kind::Slot)
-            m_panel.tabBar().select(KeyTab::ofFolder(at.name));
-        if (at.kind == Location::Kind::Folder)
-            m_panel.showDirectory(shownTarget());
-        else if (at.kind == Location::Kind::Slot)
-            m_panel.showSlot(at.name);
-        else
-            m_panel.showNothing();
     }
-    if (at.tool)
-        m_panel.showTool(at);
-    m_isShowing = wasShowing;
+    m_panel.showLocation(at, at.kind == Location::Kind::Folder ? shownTarget() : KeyTarget());
+    quietList.unblock();
     updateSelection();
 }
 
 /// The keyboard returns to the rows that the sheet was about.
 void KeyNavigator::leaveSheet()
 {
-    const bool wasTool = !m_location.tool.isNull();
-    m_location.tool = nullptr;
+    const bool wasTool = std::exchange(m_location.tool, Location::Tool::None) != Location::Tool::None;
     m_tab.recordMove(Arrival::Redirect);
     const bool isTable = !wasTool && CommandTarget(*this).source() == CommandTarget::Source::Table;
     if (!isTable)
@@ -374,8 +364,6 @@ void KeyNavigator::leaveSheet()
 /// While several rows are selected, the panel shows their number instead of a key or folder.
 void KeyNavigator::updateSelection()
 {
-    if (m_isShowing)
-        return;
     const bool isListHidden = m_parts.coversList() && !m_panel.showsSeveral();
     m_selectedRows = isListHidden ? 1 : m_browser.selectedRowCount();
     if (m_selectedRows > 1) {
@@ -400,14 +388,11 @@ KeyNavigator::Arrival KeyNavigator::historyArrivalKindForListedKey(bool isStep) 
 
 void KeyNavigator::goToRow(const KeyTarget &row)
 {
-    if (m_isShowing)
-        return;
-    const bool isStep = m_browser.search().isActive() ? QGuiApplication::mouseButtons() == Qt::NoButton
-                                                      : m_browser.tree().isStepping();
+    const bool isStep = m_list->isStepping();
     // If the row is the current location already, leave the panel alone: it may show a form by now.
     const bool isShown = isAt(row);
     Location chosen = locationOfRow(row, m_browser.listedQuery());
-    chosen.tool = isShown ? m_location.tool : nullptr;
+    chosen.tool = isShown ? m_location.tool : Location::Tool::None;
     setLocation(chosen, historyArrivalKindForListedKey(isStep));
     isShown ? updateSelection() : showInPanel();
 }
@@ -415,7 +400,8 @@ void KeyNavigator::goToRow(const KeyTarget &row)
 void KeyNavigator::openClickedRow()
 {
     const KeyTarget row = m_browser.currentTarget();
-    m_panel.clearTableSelection();
+    if (m_panel.clearTableSelection())
+        updateTableSelection();
     if (!row.isKey() || QGuiApplication::keyboardModifiers() != Qt::NoModifier)
         return;
     goToRow(row); // a click on the current row emits no targetChanged()
@@ -428,7 +414,7 @@ void KeyNavigator::openClickedRow()
 void KeyNavigator::addSearchToHistory()
 {
     const QueryText query = m_browser.listedQuery();
-    if (m_isShowing || query == location().query)
+    if (query == location().query)
         return;
     setLocation({.kind = m_location.kind, .name = m_location.name, .query = query, .tool = m_location.tool},
                 query.isEmpty() ? Arrival::Choice : Arrival::Typing);
@@ -455,11 +441,9 @@ void KeyNavigator::connectDeletions()
 
 void KeyNavigator::goToNeighbour()
 {
-    const QScopedValueRollback showing(m_isShowing, true);
-    if (m_panel.shownForm() || !m_browser.selectNeighbour())
+    if (m_panel.forms().shownForm() || !m_list->selectNeighbour())
         return;
     setLocation(locationOfRow(m_browser.currentTarget(), m_browser.listedQuery()), Arrival::Redirect);
-    m_isShowing = false;
     showInPanel();
 }
 
@@ -518,7 +502,7 @@ void KeyNavigator::resumeEdit(const QByteArray &key)
 {
     m_parts.turnToPage();
     if (key.isEmpty())
-        return m_panel.resumeNewKey();
+        return m_panel.forms().resumeNewKey();
     goToKey(key);
     focusValue();
 }
@@ -546,13 +530,14 @@ void KeyNavigator::showTable(const QByteArray &prefix, bool isSlot)
 
 void KeyNavigator::startNewKey(const QByteArray &beginning, bool isDirectory)
 {
-    turnToPanel().showNewKey(beginning, isDirectory ? NewKeyPage::Make::Directory : NewKeyPage::Make::Key);
+    turnToPanel().forms().openNewKey(beginning,
+                                     isDirectory ? NewKeyPage::Make::Directory : NewKeyPage::Make::Key);
 }
 
 /// After a rename, goes to the new name, as soon as the watch has added its row to the tree.
 void KeyNavigator::goToRenamed()
 {
-    const QByteArray name = m_panel.newNameOfShownRun();
+    const QByteArray name = m_panel.forms().newNameOfShownRun();
     const BulkRun *const run = m_keys.bulk().current();
     if (name.isEmpty() || !run || !isAllDone(*run)) // a report of skipped keys stays
         return;
@@ -562,7 +547,7 @@ void KeyNavigator::goToRenamed()
     if (!row.isValid())
         return;
     const bool hadFocus = m_panel.isAncestorOf(m_panel.window()->focusWidget());
-    const QByteArray old = m_panel.oldNameOfShownRun();
+    const QByteArray old = m_panel.forms().oldNameOfShownRun();
     const KeyTarget renamed = tree.targetAt(row);
     goTo(locationOfRow(renamed, m_browser.listedQuery()));
     if (!old.isEmpty()) {

@@ -13,6 +13,7 @@
 namespace etcdscope {
 
 class KeyBrowser;
+class KeyList;
 class KeyPanel;
 class KeySpace;
 class KeyTabs;
@@ -33,6 +34,9 @@ public:
     KeyNavigator(TabLocation &tab, OpenKey &key, KeyBrowser &browser, KeyPanel &panel, KeyTabs &tabs,
                  ListAndPage &parts, QObject *parent);
 
+    /// Stops listening to the list and the panel. Call this before they are destroyed.
+    void disconnectParts();
+
     [[nodiscard]] KeySpace &keys() const { return m_keys; }
     [[nodiscard]] KeyBrowser &browser() const { return m_browser; }
     [[nodiscard]] KeyPanel &panel() const { return m_panel; }
@@ -41,8 +45,9 @@ public:
 
     /// What this view shows. That is the tab's location while the view is in front.
     [[nodiscard]] const Location &location() const { return m_location; }
-    /// See Workspace::fillLocation() and Workspace::showLocation().
-    void fillLocation(Location &location);
+    /// See the methods of Workspace with these names.
+    void fillLocation(Location &location) const;
+    void uncover();
     void showLocation(const Location &location);
     /// Whether `row` is the key or folder of location().
     [[nodiscard]] bool isAt(const KeyTarget &row) const;
@@ -96,12 +101,12 @@ private:
     void setLocation(Location location, Arrival arrival);
     void goTo(const Location &destination, Arrival arrival = Arrival::Choice);
     void goToListedKey(const QByteArray &key, Arrival arrival = Arrival::Choice);
-    void showInList();
     void showInPanel();
     KeyPanel &turnToSheet();
     void focusPanel();
     void leaveSheet();
     void updateSelection();
+    void updateTableSelection();
     void recordSelection();
     void restoreSelection(const Location &location);
 
@@ -118,9 +123,9 @@ private:
     KeyPanel &m_panel;
     KeyTabs &m_tabs;
     ListAndPage &m_parts;
+    KeyList *m_list = nullptr;
     Location m_location;
     bool m_hasDeleted = false; // many keys, and the result is still shown
-    bool m_isShowing = false;  // the navigator is changing the list or the panel, so ignore their signals
     qint64 m_selectedRows = 0;
     QTimer m_targetUpdate; // limits updates of the target and the folder page to ten a second
 };

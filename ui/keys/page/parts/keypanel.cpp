@@ -3,21 +3,16 @@
 
 #include "core/analysis/timeline/sessionobservers.h"
 #include "core/apps/definitions/apps.h"
-#include "core/base/async/background.h"
 #include "core/connections/session/link.h"
 #include "core/connections/session/session.h"
 #include "core/edit/writes/keyspace.h"
 #include "core/edit/writes/openkey.h"
 #include "core/keys/feed/indexcache.h"
 #include "core/values/preferences/preferences.h"
-#include "ui/coordination/ttl/timetolivesheet.h"
 #include "ui/keys/bulk/bulkrunview.h"
 #include "ui/keys/bulk/bulktext.h"
-#include "ui/keys/bulk/deletesheet.h"
-#include "ui/keys/bulk/renamesheet.h"
 #include "ui/keys/editor/keypage.h"
 #include "ui/keys/editor/keytabbar.h"
-#include "ui/keys/editor/newkeypage.h"
 #include "ui/keys/history/historypage.h"
 #include "ui/keys/page/parts/commandtarget.h"
 #include "ui/keys/page/parts/folderpage.h"
@@ -25,7 +20,6 @@
 #include "ui/keys/tables/tablepanel.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
-#include "ui/text/pendingtext.h"
 #include "ui/widgets/accessibility/taborder.h"
 #include "ui/widgets/layout/framerow.h"
 #include "ui/widgets/layout/pagestack.h"
@@ -34,7 +28,7 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/commandplaces.h"
 #include "ui/workspace/pageframe.h"
-#include "ui/workspace/sheets/sheetlayer.h"
+#include "ui/workspace/sheets/sheet.h"
 #include "ui/workspace/tablocation.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
@@ -64,10 +58,9 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
     , m_header(new FrameRow(FrameRow::Kind::Head, this))
     , m_tabBar(new KeyTabBar(m_keys, this))
     , m_stack(new PageStack(this))
-    , m_layer(new SheetLayer(*this))
     , m_empty(new EmptyView(this))
     , m_page(new KeyPage(tab.openTabs, key, target, actions, link, this))
-    , m_kept(new MessageBar(this))
+    , m_forms(new KeyForms(tab.openTabs, key, target, *m_stack, *this))
     , m_note(new MessageBar(this))
 {
     setObjectName(QStringLiteral("keyPanel"));
@@ -77,8 +70,7 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
     m_header->parts().setContentsMargins(0, 0, 0, 0);
     m_header->parts().addWidget(m_tabBar);
     new QShortcut(Qt::Key_Escape, m_tabBar, this, &KeyPanel::left, Qt::WidgetShortcut);
-    framePage(*this, {.header = m_header, .content = m_stack, .notes = {m_kept, m_note}});
-    m_kept->setObjectName(QStringLiteral("keptNote"));
+    framePage(*this, {.header = m_header, .content = m_stack, .notes = {m_forms->note(), m_note}});
     m_note->setObjectName(QStringLiteral("bulkNote"));
     m_noteTime.setSingleShot(true);
     m_noteTime.setInterval(500);
@@ -95,23 +87,35 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
             showNothing();
     });
     connect(m_tabBar, &KeyTabBar::countChanged, this, &KeyPanel::updateTabBar);
-    connect(&m_keys.drafts(), &DraftStore::newKeyRestored, this, &KeyPanel::offerNewKey);
     const auto checkRecognition = [this] { m_recognizeApps->setChecked(!Apps::of(m_keys).isIgnored({})); };
     m_recognizeApps->setCheckable(true);
     checkRecognition();
     connect(&m_keys.preferences(), &Preferences::changed, this, checkRecognition);
     connect(m_recognizeApps, &QAction::triggered, this,
             [this](bool isOn) { Apps::of(m_keys).setIgnored({}, !isOn); });
+    connectForms();
     showNothing();
-    offerNewKey();
+    m_forms->offerNewKey();
     m_key.setShown(false);
+}
+
+void KeyPanel::connectForms()
+{
+    connect(m_forms, &KeyForms::formRequested, this, &KeyPanel::turnTo);
+    connect(m_forms, &KeyForms::formLeft, this, &KeyPanel::leaveForm);
+    connect(m_forms, &KeyForms::sheetOpened, this, [this] {
+        updateFront();
+        emit turned();
+    });
+    connect(m_forms, &KeyForms::sheetLeft, this, &KeyPanel::leaveSheet);
+    connect(m_forms, &KeyForms::runStarted, this, &KeyPanel::showRun);
+    connect(m_forms, &KeyForms::statusMessageRequested, this, &KeyPanel::noted);
 }
 
 void KeyPanel::flush()
 {
     m_page->flush();
-    if (m_newKey)
-        m_newKey->flush();
+    m_forms->flush();
 }
 
 /// Forms and previews are about other keys, and need the height.
@@ -124,20 +128,6 @@ void KeyPanel::updateTabBar()
                          (m_tabBar->isActive() || page == m_empty || page == m_history || page == m_run));
 }
 
-void KeyPanel::offerNewKey()
-{
-    if (const NewKeyDraft &draft = m_keys.drafts().newKey(); !draft.isEmpty())
-        showKept(NewKeyPage::keptText(draft.name), [this] { resumeNewKey(); });
-}
-
-void KeyPanel::resumeNewKey()
-{
-    if (!m_newKey)
-        makeNewKeyPage();
-    show(m_newKey);
-    m_newKey->resume();
-}
-
 void KeyPanel::showEvent(QShowEvent *)
 {
     m_key.setShown(true);
@@ -148,26 +138,52 @@ void KeyPanel::hideEvent(QHideEvent *)
     m_key.setShown(false);
 }
 
-void KeyPanel::leaveNewKey()
+void KeyPanel::leaveForm()
 {
     if (m_key.state() == OpenKey::State::Nothing) {
         emit sheetLeft();
         return;
     }
-    show(m_page);
+    turnTo(m_page);
     emit left();
 }
 
-void KeyPanel::showKept(const QString &kept, const std::function<void()> &resume)
+void KeyPanel::showLocation(const Location &location, const KeyTarget &folder)
 {
-    m_kept->showMessage(Severity::Note, kept);
-    connect(m_kept->addButton(tr("Continue"), QStringLiteral("keptContinue")), &QPushButton::clicked, this,
-            resume);
+    switch (location.kind) {
+    case Location::Kind::Key:
+        setPage(m_page);
+        break;
+    case Location::Kind::Folder:
+        m_tabBar->select(KeyTab::ofFolder(location.name));
+        folderPage().showFolder(folder);
+        setPage(m_folder);
+        break;
+    case Location::Kind::Slot:
+        m_tabBar->select(KeyTab::ofFolder(location.name));
+        folderPage().showSlot(location.name);
+        setPage(m_folder);
+        break;
+    case Location::Kind::Nothing:
+        describeNothing();
+        setPage(m_empty);
+        break;
+    }
+    QWidget *const tool = m_tools.value(location.tool);
+    if (!tool)
+        return;
+    m_page->flush();
+    setPage(tool);
+    const bool isKey = location.kind == Location::Kind::Key;
+    if (tool == m_history)
+        m_history->resume(
+            {isKey || location.kind == Location::Kind::Folder ? location.name : QByteArray(), isKey});
+    updateTabBar();
 }
 
 void KeyPanel::showKey()
 {
-    show(m_page);
+    turnTo(m_page);
 }
 
 HistoryPage &KeyPanel::historyPage()
@@ -182,6 +198,7 @@ HistoryPage &KeyPanel::historyPage()
                                  .namesFile = names ? names->path() : QString()},
                                 m_snapshot ? m_tab.observers.outcomeMatching() : nullptr, m_actions, this);
     m_stack->addWidget(m_history);
+    m_tools.insert(Location::Tool::History, m_history);
     connect(m_history, &HistoryPage::left, this, [this] {
         if (!m_history->scope().isKey)
             return emit sheetLeft();
@@ -190,13 +207,16 @@ HistoryPage &KeyPanel::historyPage()
     });
     connect(m_history, &HistoryPage::selectionChanged, this, &KeyPanel::tableSelectionChanged);
     connect(m_history, &HistoryPage::markInTreeRequested, this, &KeyPanel::marksRequested);
-    connect(m_history, &HistoryPage::restoreRequested, this, &KeyPanel::showRestore);
+    connect(m_history, &HistoryPage::restoreRequested, this, [this](const RestoreRequest &request) {
+        m_page->flush();
+        m_forms->openRestore(request);
+    });
     return *m_history;
 }
 
 void KeyPanel::showHistory()
 {
-    show(&historyPage());
+    turnTo(&historyPage());
     m_history->presentOpenKey();
     updateTabBar();
     m_history->setFocus(Qt::OtherFocusReason);
@@ -204,7 +224,7 @@ void KeyPanel::showHistory()
 
 void KeyPanel::showFolderHistory(const ToFolderHistory &destination)
 {
-    show(&historyPage());
+    turnTo(&historyPage());
     m_history->present(destination);
     updateTabBar();
     m_history->setFocus(Qt::OtherFocusReason);
@@ -237,12 +257,15 @@ qint64 KeyPanel::selectedTableRowCount() const
     return m_folder && m_tab.location.shows(*m_folder) ? m_folder->selectedRowCount() : 0;
 }
 
-void KeyPanel::clearTableSelection()
+bool KeyPanel::clearTableSelection()
 {
+    const bool hadSelection = selectedTableRowCount() > 0 || historyWithVersion();
+    const QSignalBlocker quiet(this);
     if (m_folder)
         m_folder->clearSelection();
     if (m_history)
         m_history->clearSelection();
+    return hadSelection;
 }
 
 FolderPage &KeyPanel::folderPage()
@@ -272,22 +295,10 @@ FolderPage &KeyPanel::folderPage()
     return *m_folder;
 }
 
-void KeyPanel::showDirectory(const KeyTarget &directory)
-{
-    folderPage().showFolder(directory);
-    show(m_folder);
-}
-
 void KeyPanel::updateDirectory(const KeyTarget &directory)
 {
     if (front() == m_folder)
         m_folder->updateFolder(directory);
-}
-
-void KeyPanel::showSlot(const QByteArray &slot)
-{
-    folderPage().showSlot(slot);
-    show(m_folder);
 }
 
 bool KeyPanel::focusTableFilter()
@@ -312,18 +323,25 @@ void KeyPanel::showComparison(const QList<ComparePage::Source> &sources, const Q
     if (!m_compare) {
         m_compare = new ComparePage(this);
         m_stack->addWidget(m_compare);
+        m_tools.insert(Location::Tool::Comparison, m_compare);
         connect(m_compare, &ComparePage::left, this, &KeyPanel::sheetLeft);
     }
     m_compare->present(sources, left, right, leftRevision);
-    show(m_compare);
+    turnTo(m_compare);
 }
 
 void KeyPanel::showNothing()
 {
+    describeNothing();
+    turnTo(m_empty);
+}
+
+void KeyPanel::describeNothing()
+{
     m_several = 0;
+    const bool isWritable = m_target.refusal().isEmpty(); // nothing is offered that would be refused
     m_empty->setContent(tr("No key selected"), tr("Select a key, or press Ctrl+L to enter one."),
-                        writeOffer(tr("New Key…")));
-    show(m_empty);
+                        isWritable ? tr("New Key…") : QString());
 }
 
 void KeyPanel::showSeveral(qint64 rows)
@@ -334,7 +352,7 @@ void KeyPanel::showSeveral(qint64 rows)
     m_several = rows;
     m_empty->setContent(tr("%1 rows selected").arg(formatNumber(rows)),
                         tr("You can copy, rename or delete them together."), {});
-    show(m_empty);
+    turnTo(m_empty);
 }
 
 bool KeyPanel::showsHistory() const
@@ -352,130 +370,13 @@ bool KeyPanel::showsSeveral() const
     return m_several > 0 && front() == m_empty;
 }
 
-/// Nothing is offered that would be refused.
-QString KeyPanel::writeOffer(const QString &button) const
-{
-    return m_target.refusal().isEmpty() ? button : QString();
-}
-
-void KeyPanel::showNewKey(const QByteArray &key, NewKeyPage::Make make)
-{
-    if (!m_newKey)
-        makeNewKeyPage();
-    m_newKey->suggest(key, make);
-    show(m_newKey);
-    m_newKey->focusKey();
-}
-
-DeleteSheet &KeyPanel::deleteSheet()
-{
-    if (m_delete)
-        return *m_delete;
-    m_delete = new DeleteSheet(m_keys, m_target, this);
-    connect(m_delete, &DeleteSheet::staged, this, &KeyPanel::stage);
-    connect(m_delete, &DeleteSheet::started, this, &KeyPanel::showRun);
-    connect(m_delete, &DeleteSheet::cancelled, this, &KeyPanel::leaveSheet);
-    connect(m_delete, &DeleteSheet::keyConfirmed, this,
-            [this](const QByteArray &key, const std::optional<Entry> &entry) {
-                leaveSheet();
-                if (entry)
-                    m_key.remove(*entry, m_delete->consent());
-                else
-                    m_key.removeUnread(key, m_delete->consent());
-            });
-    return *m_delete;
-}
-
-void KeyPanel::showDeleteKey(const QByteArray &key)
-{
-    deleteSheet().presentKey(key, m_key.key() == key ? m_key.current() : std::nullopt);
-    show(m_delete);
-    m_delete->focusFirst();
-}
-
-// --- many keys ---
-
-void KeyPanel::showDelete(const SelectedKeys &selection, const QueryText &query)
-{
-    deleteSheet().present(selection, query);
-    show(m_delete);
-    m_delete->focusFirst();
-}
-
-void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind,
-                          const std::optional<QByteArray> &pastedAs)
-{
-    if (!m_rename) {
-        m_rename = new RenameSheet(m_keys, m_target, this);
-        connect(m_rename, &RenameSheet::started, this, [this](const QByteArray &newName) {
-            showRun();
-            m_newName = newName;
-        });
-        connect(m_rename, &RenameSheet::staged, this, &KeyPanel::stage);
-        connect(m_rename, &RenameSheet::cancelled, this, &KeyPanel::leaveSheet);
-        connect(m_rename, &RenameSheet::setAside, this, [this](const QString &kept) {
-            leaveSheet();
-            showKept(kept, [this] {
-                m_rename->resume();
-                show(m_rename);
-                m_rename->focusFirst();
-            });
-        });
-    }
-    m_oldName = kind == BulkKind::Rename && selection.isOne() ? selection.only.bytes : QByteArray();
-    m_rename->present(selection, kind, pastedAs);
-    show(m_rename);
-    m_rename->focusFirst();
-}
-
-void KeyPanel::showWritingSheet(ChangeSetSheet *sheet)
-{
-    connect(sheet, &Sheet::cancelled, this, &KeyPanel::leaveSheet);
-    connect(sheet, &Sheet::cancelled, sheet, &QObject::deleteLater);
-    connect(sheet, &ChangeSetSheet::finished, this, &KeyPanel::leaveSheet);
-    connect(sheet, &ChangeSetSheet::finished, sheet, &QObject::deleteLater);
-    sheet->reportTo(this, [this](const QString &text, bool isComplete) {
-        if (!m_shortfall.isEmpty() && m_kept->text() == m_shortfall) // it would seem to be about this write
-            m_kept->dismiss();
-        m_shortfall = isComplete ? QString() : text;
-        if (!text.isEmpty())
-            isComplete ? emit noted(text) : m_kept->showMessage(Severity::Warning, text);
-    });
-    show(sheet);
-    sheet->setFocus(Qt::OtherFocusReason);
-}
-
-void KeyPanel::showTimeToLive(const std::vector<QByteArray> &keys)
-{
-    showWritingSheet(new TimeToLiveSheet(m_keys, m_target, keys));
-}
-
-void KeyPanel::showRestore(const RestoreRequest &request)
-{
-    m_page->flush();
-    showWritingSheet(new RestoreSheet(m_keys, m_target, request));
-}
-
-void KeyPanel::stage(const std::function<StagedChanges()> &changes)
-{
-    inBackground(this, changes, [this](const StagedChanges &made) {
-        if (const qint64 leftOut = m_keys.pending().add(made); leftOut > 0)
-            m_kept->showMessage(Severity::Warning, PendingText::skippedKeysSentence(leftOut));
-        emit noted(tr("%Ln change(s) staged. Keys created from now on are not included.", nullptr,
-                      int(m_keys.stage().counts().changes)));
-    });
-    leaveSheet();
-}
-
 /// A tool below the sheet, such as History, stays as it is.
 void KeyPanel::leaveSheet()
 {
-    if (!shownTool())
+    if (shownTool() == Location::Tool::None)
         return emit sheetLeft();
-    show(m_stack->currentWidget());
-    if (m_focusBelowSheet && m_focusBelowSheet->isVisible())
-        m_focusBelowSheet->setFocus(Qt::OtherFocusReason);
-    else
+    turnTo(m_stack->currentWidget());
+    if (!m_forms->restoreFocus())
         focusValue();
 }
 
@@ -489,71 +390,57 @@ void KeyPanel::showRun()
         });
         connect(m_run, &BulkRunView::previewRequested, this, [this] {
             emit sheetLeft(); // the sheet must not lie over the dismissed run
-            if (!m_rename)
-                return;
-            m_rename->presentLastStarted();
-            show(m_rename);
-            m_rename->focusFirst();
+            m_forms->reopenRename();
         });
         connect(m_run, &BulkRunView::left, this, &KeyPanel::sheetLeft);
     }
-    show(m_run);
+    turnTo(m_run);
     m_run->focusFirst();
 }
 
-void KeyPanel::showPage(QWidget *page)
+void KeyPanel::showPage(QWidget *page, Location::Tool tool)
 {
     m_page->flush();
     if (m_stack->indexOf(page) < 0)
         m_stack->addWidget(page);
-    show(page);
+    if (tool != Location::Tool::None)
+        m_tools.insert(tool, page);
+    turnTo(page);
 }
 
-void KeyPanel::showTool(const Location &location)
+void KeyPanel::turnTo(QWidget *page)
 {
-    m_page->flush();
-    show(location.tool);
-    const bool isKey = location.kind == Location::Kind::Key;
-    if (location.tool == m_history)
-        m_history->resume(
-            {isKey || location.kind == Location::Kind::Folder ? location.name : QByteArray(), isKey});
-    updateTabBar();
+    setPage(page);
+    emit turned();
 }
 
-void KeyPanel::show(QWidget *page)
+void KeyPanel::setPage(QWidget *page)
 {
-    if (page == m_newKey || page == m_rename)
-        m_kept->dismiss();
-    if (m_delete && page != m_delete)
-        m_delete->abandon();
-    if (m_rename && page != m_rename)
-        m_rename->abandon();
-    if (m_folder && page != m_folder && !qobject_cast<Sheet *>(page))
+    if (m_folder && page != m_folder)
         m_folder->leave();
-    if (m_history && page != m_history && !qobject_cast<Sheet *>(page))
+    if (m_history && page != m_history)
         m_history->leave();
-    m_newName.clear();
-    auto *const sheet = qobject_cast<Sheet *>(page);
-    if (!sheet)
-        m_stack->setCurrentWidget(page);
-    else if (!m_layer->sheet())
-        m_focusBelowSheet = window()->focusWidget();
-    m_layer->setSheet(sheet);
+    m_stack->setCurrentWidget(page);
+    m_forms->closeSheet();
+    updateFront();
+}
+
+void KeyPanel::updateFront()
+{
     updateTabBar();
     updateNote();
     emit frontChanged();
 }
 
-QWidget *KeyPanel::shownTool() const
+Location::Tool KeyPanel::shownTool() const
 {
-    QWidget *const page = m_stack->currentWidget();
-    const QList<QWidget *> others{m_empty, m_page, m_folder, m_newKey, m_run};
-    return others.contains(page) || m_page->isResolving() ? nullptr : page;
+    return m_page->isResolving() ? Location::Tool::None
+                                 : m_tools.key(m_stack->currentWidget(), Location::Tool::None);
 }
 
 QWidget *KeyPanel::front() const
 {
-    return m_layer->sheet() ? m_layer->sheet() : m_stack->currentWidget();
+    return m_forms->sheet() ? m_forms->sheet() : m_stack->currentWidget();
 }
 
 void KeyPanel::watchRun()
@@ -574,7 +461,7 @@ void KeyPanel::updateNote()
     const bool wellDone =
         run && run->state() == BulkRun::State::Finished && run->count(BulkRun::Outcome::Done) == run->total();
     // Above the preview of another operation, an old outcome would read as a part of it.
-    const bool isPreview = m_layer->sheet() != nullptr;
+    const bool isPreview = m_forms->sheet() != nullptr;
     if (!run || wellDone || (isPreview && !run->isActive()) || showsRun()) {
         m_note->dismiss();
         return;
@@ -597,19 +484,6 @@ void KeyPanel::focusValue()
         m_page->focusValue();
     else
         front()->setFocus(Qt::OtherFocusReason);
-}
-
-void KeyPanel::makeNewKeyPage()
-{
-    m_newKey = new NewKeyPage(m_tab.openTabs, m_keys, m_target, m_keys.store().features(), this);
-    m_stack->addWidget(m_newKey);
-    connect(m_newKey, &NewKeyPage::created, this, &KeyPanel::created);
-    connect(m_newKey, &NewKeyPage::openRequested, this, &KeyPanel::openRequested);
-    connect(m_newKey, &NewKeyPage::cancelled, this, &KeyPanel::leaveNewKey);
-    connect(m_newKey, &NewKeyPage::setAside, this, [this](const QString &kept) {
-        leaveNewKey();
-        showKept(kept, [this] { resumeNewKey(); });
-    });
 }
 
 } // namespace etcdscope

@@ -40,7 +40,7 @@ void ReplaceLauncher::replaceInKeys(const SelectedKeys &selected, const ResultSc
     const bool returns = !opened.isEmpty() && results == ResultScope() && selected.only.bytes == opened;
     if (!m_page->isVisible() && !returns && !setScope(selected, results))
         return;
-    m_navigator.turnToPanel().showPage(m_page);
+    m_navigator.turnToPanel().showPage(m_page, Location::Tool::Replace);
     ListAndPage::setFullWidth(*m_page);
     m_page->focusSearch();
 }
