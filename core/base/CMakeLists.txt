@@ -50,6 +50,7 @@ etcdscope_module(
   async/resetlater.h
   async/slicer.cpp
   async/slicer.h
+  async/stoptoken.h
   files/envelope.cpp
   files/envelope.h
   files/fileaccess.cpp
