@@ -46,9 +46,9 @@ Call<QByteArray> FindFields::linesOf(const SharedPart &part)
     const auto work = [columns = m_columns, rules = m_rules.withAppProblems(part->appProblems),
                        counts = m_counts](const MatcherPool::Turn &turn) {
         constexpr qsizetype uncut = 1 << 30;
-        QueriedValue value(rules, std::make_shared<std::atomic<bool>>(false));
+        QueriedValue value(rules, StopToken());
         QByteArray lines;
-        for (qsizetype i = 0; i < turn.batch.entries->size() && !turn.isCancelled; ++i) {
+        for (qsizetype i = 0; i < turn.batch.entries->size() && !turn.stop.isStopped(); ++i) {
             const QueriedKey key = turn.batch.at(i);
             value.reset(key);
             const std::vector<QueryCell> cells = cellsOfKey(value, columns, uncut);

@@ -125,7 +125,7 @@ void InputFiles::addFolder(const QString &path, const QByteArray &prefix, const 
     const auto isLeftOut = [&](const FolderListing::Item &item) {
         return isGitFile(item.path) || exclusions.matches(QByteArray(prefix + item.key));
     };
-    const FolderListing listing = FolderListing::of(folder, nullptr, isLeftOut);
+    const FolderListing listing = FolderListing::of(folder, {}, isLeftOut);
     if (listing.fault)
         fault = path + u": "_s + importFaultText(*listing.fault);
     for (const FolderListing::Item &item : listing.files)

@@ -72,7 +72,7 @@ KeyInput::KeyInput(Request request, Console &console, InputAccount &account, std
     } else if (PipeCopy::canCopy(path)) {
         m_pipe = std::make_shared<PipeCopy>();
         m_opening = onWorker(
-            this, [pipe = m_pipe, path] { return pipe->copyPipeToFile(path); },
+            this, [pipe = m_pipe, path](const StopToken &stop) { return pipe->copyPipeToFile(path, stop); },
             [this, path](const std::optional<SnapshotFault> &fault) {
                 fault ? m_console.fail(verbFaultSentence(*fault, path)) : openPath(m_pipe->path());
             });
@@ -81,13 +81,7 @@ KeyInput::KeyInput(Request request, Console &console, InputAccount &account, std
     }
 }
 
-KeyInput::~KeyInput()
-{
-    if (m_pipe)
-        m_pipe->progress.isCancelled = true;
-    if (m_listing)
-        m_listing->isCancelled = true;
-}
+KeyInput::~KeyInput() = default;
 
 void KeyInput::openPath(const QString &path)
 {
@@ -120,18 +114,18 @@ void KeyInput::openSource(SourceRequest request)
 
 void KeyInput::listFiles()
 {
-    m_listing = std::make_shared<SnapshotProgress>();
     const auto list = [paths = m_request.paths, areValues = m_request.areValues,
                        prefix = m_request.folderPrefix, exclusions = m_request.exclusions,
-                       isForCheck = m_request.isForCheck, stdinName = m_request.stdinName,
-                       progress = m_listing] {
+                       isForCheck = m_request.isForCheck,
+                       stdinName = m_request.stdinName](const StopToken &stop) {
+        SnapshotProgress progress{.stop = stop};
         auto files = std::make_shared<InputFiles>();
         files->needsEveryEntry = !isForCheck;
         for (const QString &path : paths) {
             const bool isNamed = path == u"-" && !stdinName.isEmpty();
             const QByteArray name = QDir::cleanPath(isNamed ? stdinName : nameOfInput(path)).toUtf8();
             if (areValues && name != ".")
-                files->add(path, prefix + name, exclusions, *progress);
+                files->add(path, prefix + name, exclusions, progress);
             else
                 files->addFolder(path, prefix, exclusions);
             if (areValues && !isNamed)

@@ -14,7 +14,6 @@ class InputAccount;
 class SortedFileSource;
 struct InputFiles;
 struct PipeCopy;
-struct SnapshotProgress;
 
 /// Reads the input of `check` or `diff` in key order, from a cluster, a snapshot, a file or a folder. It
 /// reports each key, and anything that it could not read, to an InputAccount. A failure ends the subcommand.
@@ -79,7 +78,6 @@ private:
     InputAccount &m_account;
     const std::function<void()> m_opened;
     std::shared_ptr<PipeCopy> m_pipe;
-    std::shared_ptr<SnapshotProgress> m_listing; // cancels the reading of pipes in listFiles()
     // Exactly one of the next three members is set, depending on the kind of input.
     std::unique_ptr<VerbSource> m_source;
     std::shared_ptr<const InputFiles> m_files;

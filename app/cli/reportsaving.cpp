@@ -42,10 +42,11 @@ public:
 
     ~SavingRun() override
     {
-        m_progress->isCancelled = true;
         // After Ctrl+C the process ends next, so wait until the worker has removed its unfinished file.
-        if (m_saving.isActive())
+        if (m_saving.isActive()) {
+            m_saving.cancel();
             QThreadPool::globalInstance()->waitForDone();
+        }
     }
 
 private:
@@ -62,10 +63,11 @@ private:
                     : tr("No key could be read, so there is nothing to save."));
         m_console.showProgress([] { return tr("Writing the snapshot…"); });
         m_saving = onWorker<WrittenSnapshot>(this, [contents = files.contents(), member = files.member(),
-                                                    path = m_path, progress = m_progress] {
+                                                    path = m_path](const StopToken &stop) {
+            SnapshotProgress progress{.stop = stop};
             return writeNewSnapshot(*contents,
                                     member ? member->replay->usersWithoutPassword() : QByteArrayList(), path,
-                                    *progress);
+                                    progress);
         });
         m_saving.then(this, [this, &files](const Result<WrittenSnapshot> &written) {
             written ? finishWithSummary(*written, files)
@@ -96,7 +98,6 @@ private:
     const QString m_path;
     Console &m_console;
     VerbSource m_source;
-    const std::shared_ptr<SnapshotProgress> m_progress = std::make_shared<SnapshotProgress>();
     Call<WrittenSnapshot> m_saving;
 };
 

@@ -38,7 +38,7 @@ std::optional<SnapshotFault> spoolDescriptor(int input, const PipeSink &sink,
 {
     std::optional<SnapshotFault> fault;
     QByteArray piece(1 << 20, Qt::Uninitialized);
-    while (!fault && !progress.isCancelled) {
+    while (!fault && !progress.stop.isStopped()) {
 #ifdef Q_OS_WIN
         const qint64 size = ::_read(input, piece.data(), unsigned(piece.size()));
 #else
@@ -140,8 +140,9 @@ bool PipeCopy::canCopy(const QString &path)
     return spoolingOf(path) && QFileInfo::exists(folderOfDescriptors());
 }
 
-std::optional<SnapshotFault> PipeCopy::copyPipeToFile(const QString &pipe)
+std::optional<SnapshotFault> PipeCopy::copyPipeToFile(const QString &pipe, const StopToken &stop)
 {
+    SnapshotProgress progress{.stop = stop};
     return spoolInto(pipe, file, progress);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/analysis/datadir/storedfiles.h"
+#include "core/base/async/stoptoken.h"
 #include "core/base/result.h"
 #include "core/client/snapshot/scratchfile.h"
 #include "core/client/snapshot/snapshotcontents.h"
@@ -27,11 +28,10 @@ struct PipeCopy
 {
     [[nodiscard]] static bool canCopy(const QString &path);
     /// Copies the pipe. Blocks. spoolingOf() lists the possible faults.
-    [[nodiscard]] std::optional<SnapshotFault> copyPipeToFile(const QString &pipe);
+    [[nodiscard]] std::optional<SnapshotFault> copyPipeToFile(const QString &pipe, const StopToken &stop);
     [[nodiscard]] QString path() const;
 
     ScratchFile file;
-    SnapshotProgress progress;
 };
 
 [[nodiscard]] QString nameOfInput(const QString &path);

@@ -77,11 +77,7 @@ public:
         connect(&m_opening, &SnapshotOpening::finished, this, &WalRun::search);
     }
 
-    ~WalRun() override
-    {
-        m_progress->isCancelled = true;
-        m_console.showProgress({});
-    }
+    ~WalRun() override { m_console.showProgress({}); }
 
 private:
     void search()
@@ -99,11 +95,10 @@ private:
         });
         m_searching = onWorker(
             this,
-            [files = m_files, filter = m_filter, progress = m_progress] {
-                std::optional<FilteredRequests> found = filterRequests(*files->log, filter, progress);
-                auto outcomes = found && !found->rows.empty()
-                                    ? RequestOutcomes::match(*files, progress->isCancelled)
-                                    : nullptr;
+            [files = m_files, filter = m_filter, progress = m_progress](const StopToken &stop) {
+                std::optional<FilteredRequests> found = filterRequests(*files->log, filter, progress, stop);
+                auto outcomes =
+                    found && !found->rows.empty() ? RequestOutcomes::match(*files, stop) : nullptr;
                 return std::pair(std::move(found).value_or(FilteredRequests()), std::move(outcomes));
             },
             [this](auto result) {

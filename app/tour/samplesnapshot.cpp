@@ -57,7 +57,7 @@ Result<QString> writeSampleSnapshot(const std::vector<TourStop> &stops, const QS
         return Error::local(fault->detail);
 
     SnapshotProgress progress;
-    (void)contents.order.build(progress.isCancelled);
+    (void)contents.order.build(progress.stop);
     QString path = QDir(folder).filePath(QStringLiteral("playground.db"));
     if (const Result<WrittenSnapshot> written = writeSnapshot(contents, {}, path, progress); !written)
         return written.error();

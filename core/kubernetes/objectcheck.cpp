@@ -11,7 +11,6 @@
 #include <QThread>
 
 #include <algorithm>
-#include <atomic>
 #include <utility>
 #include <vector>
 
@@ -49,7 +48,7 @@ ObjectCheck::ObjectCheck(const Source &source, const Options &options)
                        .encryptionKeys = options.encryptionKeys,
                        .stuckBefore = (options.now != 0 ? options.now : QDateTime::currentSecsSinceEpoch()) -
                                       stuckAfterSeconds,
-                       .limits = {.isCancelled = std::make_shared<std::atomic<bool>>(false)}}))
+                       .limits = {.stop = m_stopSource.token()}}))
     , m_tally(std::make_unique<ObjectTally>())
 {
     std::vector<KeyRange> all;
@@ -68,10 +67,7 @@ ObjectCheck::ObjectCheck(const Source &source, const Options &options)
     open(m_containers);
 }
 
-ObjectCheck::~ObjectCheck()
-{
-    *m_context->limits.isCancelled = true;
-}
+ObjectCheck::~ObjectCheck() = default;
 
 void ObjectCheck::stop()
 {
@@ -156,7 +152,7 @@ void ObjectCheck::fail(const TransferFailure &failure)
 
 void ObjectCheck::end(State state)
 {
-    *m_context->limits.isCancelled = true;
+    m_stopSource.stop();
     m_reading.cancel();
     m_turns.clear();
     m_source.reset();

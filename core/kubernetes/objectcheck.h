@@ -3,6 +3,7 @@
 
 #include "core/base/async/call.h"
 #include "core/base/async/job.h"
+#include "core/base/async/stoptoken.h"
 #include "core/kubernetes/objectreport.h"
 #include "core/transfer/keysource.h"
 #include "core/values/content/encryption/encryption.h"
@@ -79,6 +80,7 @@ private:
     void end(State state);
 
     const Source m_keys;
+    StopSource m_stopSource;                       // of m_context, which all workers share
     const std::shared_ptr<CheckContext> m_context; // modified only while no worker is running
     const std::unique_ptr<ObjectTally> m_tally;
     KeyRanges m_readable;

@@ -57,7 +57,7 @@ void ObjectTally::add(const EntryBatch &batch, const CheckContext &context)
 {
     Folder *folder = nullptr;
     for (qsizetype i = 0; i < batch.size(); ++i) {
-        if (context.limits.isCancelled && *context.limits.isCancelled)
+        if (context.limits.stop.isStopped())
             return;
         const QByteArrayView key = batch.key(i);
         const std::optional<ResourcePath> path = ResourcePath::belowAny(context.prefixes, key);

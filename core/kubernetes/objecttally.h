@@ -18,7 +18,7 @@ namespace etcdscope {
 class ObjectTally final
 {
 public:
-    /// Checks all keys of the batch. Stops early if `context.limits.isCancelled` is set.
+    /// Checks all keys of the batch. Stops early if `context.limits.stop` is set.
     void add(const EntryBatch &batch, const CheckContext &context);
     void append(const ObjectTally &later);
 

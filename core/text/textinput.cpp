@@ -141,7 +141,7 @@ struct TextInput::State
                 stop = {Damaged, facts.packing};
             else if (options.limit >= 0 && unpackedBytes > options.limit)
                 stop = {.cause = TooLarge, .limit = options.limit};
-            else if (options.isCancelled && *options.isCancelled)
+            else if (options.stop.isStopped())
                 stop = {Cancelled};
         }
     }

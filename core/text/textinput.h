@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/text/charset.h"
 
 #include <QByteArray>
 #include <QString>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 
@@ -42,7 +42,7 @@ struct TextOptions
     std::optional<Charset> charset = {};
     qint64 limit = -1;          ///< maximum bytes of the file, also after decompression; -1 = no limit
     bool keepsLineEnds = false; ///< false: CRLF and CR become LF
-    std::shared_ptr<std::atomic<bool>> isCancelled = {};
+    StopToken stop = {};
     /// Tolerates invalid bytes in UTF-8 and UTF-16. UTF-8 is passed on unchecked, so a piece may end inside a
     /// character. Invalid UTF-16 becomes U+FFFD.
     bool acceptsAnyBytes = false;

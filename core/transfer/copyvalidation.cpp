@@ -25,12 +25,16 @@ CheckMode checkModeOf(ValueOrigin origin)
     return {.isFile = origin == ValueOrigin::File};
 }
 
-ProblemReport validateAlone(const std::vector<Write> &writes, const FormatRules &rules, CheckMode mode)
+ProblemReport validateAlone(const std::vector<Write> &writes, const FormatRules &rules, CheckMode mode,
+                            const StopToken &stop)
 {
     ProblemReport report;
     AppProblems none;
-    for (const Write &write : writes)
-        addWriteToReport(write, rules.ruleOf(write.key).encoding, {}, none, report, mode);
+    for (const Write &write : writes) {
+        if (stop.isStopped())
+            break;
+        addWriteToReport(write, rules.ruleOf(write.key).encoding, {}, none, report, mode, stop);
+    }
     return report;
 }
 
@@ -65,9 +69,10 @@ void CopyValidation::add(KeySpace &destination, const std::vector<KeyPair> &pair
                                                            answered<AppProblems>(AppProblems()), {}, mode));
         if (!batch.alone.empty())
             collectReport(m_reports[group],
-                          onWorker<ProblemReport>(this, [values = std::move(batch.alone), rules, mode] {
-                              return validateAlone(values, rules, mode);
-                          }));
+                          onWorker<ProblemReport>(
+                              this, [values = std::move(batch.alone), rules, mode](const StopToken &stop) {
+                                  return validateAlone(values, rules, mode, stop);
+                              }));
     }
 }
 

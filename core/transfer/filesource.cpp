@@ -13,7 +13,6 @@
 #include <QThreadPool>
 
 #include <algorithm>
-#include <atomic>
 #include <optional>
 #include <utility>
 
@@ -33,7 +32,7 @@ struct FileSource::Reading
         if (isFirst)
             start();
         while (!isFirst && key && part->keys.size() < partKeys && part->keys.byteSize() < partBytes &&
-               !*isCancelled) {
+               !stop.isStopped()) {
             if (choice.import.lastWins) {
                 const ImportedKey last = *std::exchange(key, reader->next());
                 appendIfLast(last, *part);
@@ -58,7 +57,7 @@ struct FileSource::Reading
                          .import = *reader->fault()});
         // The stamp of a folder takes a look at every file.
         const bool checksStamp = !isFolder || (isFirst ? !choice.stamp.isEmpty() : !key);
-        if (*isCancelled || (checksStamp && hasChanged()))
+        if (stop.isStopped() || (checksStamp && hasChanged()))
             return fail({TransferFailure::Cause::Changed});
         takeFacts();
         hasEnded = !isFirst && !key;
@@ -74,7 +73,7 @@ struct FileSource::Reading
         key = reader->next();
         if (key && choice.stamp.isEmpty() && mayChange(reader->facts())) {
             const std::unique_ptr<KeyReader> scout = open();
-            while (scout->next() && mayChange(scout->facts()) && !*isCancelled) {
+            while (scout->next() && mayChange(scout->facts()) && !stop.isStopped()) {
             }
             ahead = scout->facts();
         }
@@ -92,7 +91,7 @@ struct FileSource::Reading
 
     [[nodiscard]] std::unique_ptr<KeyReader> open() const
     {
-        return openKeyReader(choice.file, choice.import, isCancelled);
+        return openKeyReader(choice.file, choice.import, stop);
     }
 
     /// The first call reads the whole file, to learn which keys come again.
@@ -101,7 +100,7 @@ struct FileSource::Reading
         if (passedKeys == 0) {
             QHash<QByteArray, size_t> places;
             const std::unique_ptr<KeyReader> scout = open();
-            for (auto found = scout->next(); found && !*isCancelled; found = scout->next()) {
+            for (auto found = scout->next(); found && !stop.isStopped(); found = scout->next()) {
                 isReplaced.push_back(false);
                 if (const size_t earlier = std::exchange(places[found->key], isReplaced.size()); earlier > 0)
                     isReplaced[earlier - 1] = true;
@@ -171,7 +170,7 @@ struct FileSource::Reading
     }
 
     SourceChoice choice;
-    const std::shared_ptr<std::atomic<bool>> isCancelled = std::make_shared<std::atomic<bool>>(false);
+    StopToken stop;
     SourceFacts facts;
     TransferFailure failure;
     std::unique_ptr<KeyReader> reader;
@@ -192,11 +191,11 @@ FileSource::FileSource(const SourceChoice &choice)
     : m_reading(std::make_shared<Reading>())
 {
     m_reading->choice = choice;
+    m_reading->stop = m_stopSource.token();
 }
 
 FileSource::~FileSource()
 {
-    *m_reading->isCancelled = true;
     QThreadPool::globalInstance()->start([last = std::move(m_reading)] {}); // a reader may have much to free
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/transfer/keysource.h"
 
 #include <memory>
@@ -25,6 +26,7 @@ private:
     struct Reading;
 
     std::shared_ptr<Reading> m_reading; // the worker's, while a call is under way
+    StopSource m_stopSource;            // of the reader, which is kept between calls
 };
 
 } // namespace etcdscope

@@ -23,15 +23,15 @@ FolderExport::FolderExport(Step step, std::unique_ptr<KeySource> source, std::sh
 
 FolderExport::~FolderExport()
 {
-    *m_isStopped = true;
     // Destroy the writer on a worker, because freeing its many file names takes long.
     QThreadPool::globalInstance()->start([last = std::move(m_writer)] {});
 }
 
 void FolderExport::stop()
 {
-    if (!isActive() || m_isStopped->exchange(true))
+    if (!isActive() || m_stopSource.isStopped())
         return;
+    m_stopSource.stop();
     m_reading.cancel();
     setState(m_isWorking ? State::Stopping : State::Stopped);
 }
@@ -51,21 +51,21 @@ void FolderExport::readNext()
 
 void FolderExport::passPartToWriter(const SharedPart &part)
 {
-    const auto work = [step = m_step, writer = m_writer, isStopped = m_isStopped,
+    const auto work = [step = m_step, writer = m_writer, stop = m_stopSource.token(),
                        part]() -> FolderWriter::Failure {
         if (step == Step::Compare)
-            return writer->compare(part.get(), *isStopped);
+            return writer->compare(part.get(), stop);
         if (part)
-            return writer->write(*part, *isStopped);
+            return writer->write(*part, stop);
         const FolderWriter::Failure failure =
-            step == Step::WriteAndDelete ? writer->deleteUnmatched(*isStopped) : std::nullopt;
-        return failure ? failure : writer->flush(*isStopped);
+            step == Step::WriteAndDelete ? writer->deleteUnmatched(stop) : std::nullopt;
+        return failure ? failure : writer->flush(stop);
     };
     m_isWorking = true;
     m_working = onWorker(this, work,
                          [this, keys = part ? part->keys.size() : -1](const FolderWriter::Failure &failure) {
                              m_isWorking = false;
-                             if (*m_isStopped)
+                             if (m_stopSource.isStopped())
                                  return setState(State::Stopped);
                              m_failure = failure.value_or(TransferFailure());
                              if (failure || keys < 0)

@@ -3,10 +3,10 @@
 
 #include "core/base/async/call.h"
 #include "core/base/async/job.h"
+#include "core/base/async/stoptoken.h"
 #include "core/transfer/folderwriter.h"
 #include "core/transfer/keysource.h"
 
-#include <atomic>
 #include <memory>
 
 namespace etcdscope {
@@ -49,7 +49,7 @@ private:
     const Step m_step;
     const std::unique_ptr<KeySource> m_source;
     std::shared_ptr<FolderWriter> m_writer; // only the worker may use it while m_isWorking
-    const std::shared_ptr<std::atomic<bool>> m_isStopped = std::make_shared<std::atomic<bool>>(false);
+    StopSource m_stopSource; // the job stays in the state Stopping until the worker has answered
     const qint64 m_expectedKeys;
     qint64 m_keysRead = 0;
     bool m_isWorking = false;

@@ -38,10 +38,10 @@ FolderWriter::FolderWriter(Order order)
 {
 }
 
-FolderWriter::Failure FolderWriter::compare(const SourcePart *part, const std::atomic<bool> &isStopped)
+FolderWriter::Failure FolderWriter::compare(const SourcePart *part, const StopToken &stop)
 {
     if (!m_listing) {
-        m_listing = FolderListing::of(m_folder, &isStopped);
+        m_listing = FolderListing::of(m_folder, stop);
         m_hasKey.resize(m_listing->files.size());
     }
     if (m_listing->fault)
@@ -53,7 +53,7 @@ FolderWriter::Failure FolderWriter::compare(const SourcePart *part, const std::a
         if (key.startsWith(m_order.prefix))
             markKeyAsExisting(key.sliced(m_order.prefix.size()));
     }
-    for (qsizetype i = 0; i < part->keys.size() && !isStopped; ++i) {
+    for (qsizetype i = 0; i < part->keys.size() && !stop.isStopped(); ++i) {
         if (Failure failure = compareKey(*part, i))
             return failure;
     }
@@ -139,9 +139,9 @@ FolderWriter::Failure FolderWriter::finishPlan()
                                                       : std::nullopt;
 }
 
-FolderWriter::Failure FolderWriter::write(const SourcePart &part, const std::atomic<bool> &isStopped)
+FolderWriter::Failure FolderWriter::write(const SourcePart &part, const StopToken &stop)
 {
-    for (qsizetype i = 0; i < part.keys.size() && !isStopped; ++i) {
+    for (qsizetype i = 0; i < part.keys.size() && !stop.isStopped(); ++i) {
         if (!part.keys.key(i).startsWith(m_order.prefix) || part.keys.at(i).kind == Entry::Kind::Directory)
             continue;
         const QByteArray key = part.keys.key(i).sliced(m_order.prefix.size()).toByteArray();
@@ -160,9 +160,9 @@ FolderWriter::Failure FolderWriter::write(const SourcePart &part, const std::ato
     return std::nullopt;
 }
 
-FolderWriter::Failure FolderWriter::deleteUnmatched(const std::atomic<bool> &isStopped)
+FolderWriter::Failure FolderWriter::deleteUnmatched(const StopToken &stop)
 {
-    while (m_plan.mayDelete && m_plan.deleted < m_plan.unmatched.size() && !isStopped) {
+    while (m_plan.mayDelete && m_plan.deleted < m_plan.unmatched.size() && !stop.isStopped()) {
         const QByteArray path = m_plan.unmatched.at(m_plan.deleted);
         Result<void> removed = m_folder.remove(path);
         if (removed && isHashedName(path.mid(path.lastIndexOf('/') + 1)))
@@ -174,7 +174,7 @@ FolderWriter::Failure FolderWriter::deleteUnmatched(const std::atomic<bool> &isS
     return std::nullopt;
 }
 
-FolderWriter::Failure FolderWriter::flush(const std::atomic<bool> &isStopped) const
+FolderWriter::Failure FolderWriter::flush(const StopToken &stop) const
 {
     QByteArrayList changed = m_plan.unmatched.first(m_plan.deleted);
     for (const Target &target : m_targets) {
@@ -187,7 +187,7 @@ FolderWriter::Failure FolderWriter::flush(const std::atomic<bool> &isStopped) co
         for (qsizetype end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1))
             folders.insert(path.left(end));
     }
-    const Result<void> flushed = m_folder.flush(changed + folders.values(), isStopped);
+    const Result<void> flushed = m_folder.flush(changed + folders.values(), stop);
     if (!flushed)
         return TransferFailure{TransferFailure::Cause::File, flushed.error()};
     return std::nullopt;

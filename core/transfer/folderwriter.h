@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/transfer/import/diskfolder.h"
 #include "core/transfer/import/folderlisting.h"
 #include "core/transfer/keysource.h"
@@ -11,7 +12,6 @@
 #include <QHash>
 #include <QString>
 
-#include <atomic>
 #include <functional>
 #include <optional>
 #include <vector>
@@ -62,14 +62,14 @@ public:
 
     void forbidDeleting() { m_plan.mayDelete = false; }
 
-    // The next four functions return early once `isStopped` is set. Call compare() with a
+    // The next four functions return early once `stop` is set. Call compare() with a
     // null part after the last keys. The file of a key in SourcePart::leftOut is neither written nor deleted.
 
-    [[nodiscard]] Failure compare(const SourcePart *part, const std::atomic<bool> &isStopped);
-    [[nodiscard]] Failure write(const SourcePart &part, const std::atomic<bool> &isStopped);
-    [[nodiscard]] Failure deleteUnmatched(const std::atomic<bool> &isStopped);
+    [[nodiscard]] Failure compare(const SourcePart *part, const StopToken &stop);
+    [[nodiscard]] Failure write(const SourcePart &part, const StopToken &stop);
+    [[nodiscard]] Failure deleteUnmatched(const StopToken &stop);
     /// Waits until all that was written and deleted is on the disk. Call it last.
-    [[nodiscard]] Failure flush(const std::atomic<bool> &isStopped) const;
+    [[nodiscard]] Failure flush(const StopToken &stop) const;
 
     [[nodiscard]] const FolderPlan &plan() const { return m_plan; }
 

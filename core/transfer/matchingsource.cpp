@@ -42,11 +42,11 @@ QueriedKey queriedKeyOfFile(const SourcePart &part, qsizetype i, std::optional<I
 }
 
 MatchedBatch matchPartOfFile(const Query &query, const FormatRules &rules, const SourcePart &part,
-                             std::optional<ImportFormat> format)
+                             std::optional<ImportFormat> format, const StopToken &stop)
 {
-    QueryMatcher matcher(query, rules);
+    QueryMatcher matcher(query, rules, stop);
     MatchedBatch matched;
-    for (qsizetype i = 0; i < part.keys.size(); ++i) {
+    for (qsizetype i = 0; i < part.keys.size() && !stop.isStopped(); ++i) {
         matched.verdicts.push_back(part.keys.at(i).kind == Entry::Kind::Directory
                                        ? QueryVerdict::No
                                        : matcher.match(queriedKeyOfFile(part, i, format)));
@@ -155,9 +155,8 @@ void MatchingSource::startMatching(const SharedPart &part)
         one.judging = m_matcher->match(std::shared_ptr<const EntryBatch>(part, &part->keys));
     } else {
         one.judging = onWorker<MatchedBatch>(
-            this, [query = m_query, rules = m_rules, part, format = m_facts.import.used.format] {
-                return matchPartOfFile(query, rules, *part, format);
-            });
+            this, [query = m_query, rules = m_rules, part, format = m_facts.import.used.format](
+                      const StopToken &stop) { return matchPartOfFile(query, rules, *part, format, stop); });
     }
     one.judging.then(this, [this, &one](Result<MatchedBatch> judged) {
         if (!judged)

@@ -8,7 +8,7 @@ namespace etcdscope {
 ProblemScan ProblemScan::of(const EntryBatch &keys, const FormatRules &rules, CheckMode mode)
 {
     ProblemScan scan;
-    QueriedValue value(rules, nullptr, mode);
+    QueriedValue value(rules, StopToken(), mode);
     for (qsizetype i = 0; i < keys.size(); ++i) {
         if (keys.at(i).kind != Entry::Kind::Value)
             continue;

@@ -11,7 +11,6 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include <atomic>
 #include <utility>
 #include <vector>
 
@@ -132,11 +131,9 @@ private slots:
         const auto fits = [&](const QByteArray &bytes) {
             QFile written(m_folder.filePath(QStringLiteral("one.snap")));
             RawFile file;
-            const std::atomic<bool> isCancelled = false;
             const bool isFitting = written.open(QIODevice::WriteOnly) &&
                                    written.write(bytes) == bytes.size() && written.flush() &&
-                                   !file.open(written.fileName()) &&
-                                   snapFileMatchesChecksum(file, isCancelled);
+                                   !file.open(written.fileName()) && snapFileMatchesChecksum(file, {});
             written.remove();
             return isFitting;
         };

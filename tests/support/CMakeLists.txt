@@ -1,7 +1,7 @@
 # What tests stand on.
 
 # main() of every executable of tests.
-add_library(etcdscope_testmain STATIC seeds.h testclass.cpp testclass.h waiting.h)
+add_library(etcdscope_testmain STATIC seeds.h stoppedtoken.h testclass.cpp testclass.h waiting.h)
 target_link_libraries(etcdscope_testmain PRIVATE etcdscope_options etcdscope_qttest Qt6::Core Qt6::Network)
 etcdscope_quick_build(etcdscope_testmain)
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/differencespage.h"
 
-#include "core/base/async/background.h"
 #include "core/base/async/onworker.h"
 #include "core/edit/writes/keyspace.h"
 #include "ui/edit/review/comparepage.h"
@@ -107,8 +106,6 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, FrameRow 
 
 DifferencesPage::~DifferencesPage()
 {
-    if (m_isDropped)
-        *m_isDropped = true;
     forgetChecks();
 }
 
@@ -282,8 +279,7 @@ void DifferencesPage::refresh()
 {
     if (!m_parts.options) // the forms are still being set up
         return;
-    if (m_isDropped)
-        *m_isDropped = true;
+    m_preparing.cancel();
     if (m_model->result())
         m_former = {m_model->result(), m_model->states()};
     if (m_ignore->rules().concernValues()) // another tab may have turned them on
@@ -319,16 +315,12 @@ void DifferencesPage::refresh()
                                        .origin = originOf(source()),
                                        .mayLackKeys = !salvagedSides().isEmpty()};
     status().setText(tr("Preparing the changes…"));
-    m_isDropped = std::make_shared<std::atomic<bool>>();
-    inBackground(
+    m_preparing = onWorker(
         this,
-        [input, former = m_former, isDropped = m_isDropped] {
-            return CheckedComparison::of(std::make_shared<const RuledComparison>(input, *isDropped), former);
+        [input, former = m_former](const StopToken &stop) {
+            return CheckedComparison::of(std::make_shared<const RuledComparison>(input, stop), former);
         },
-        [this, isDropped = m_isDropped](CheckedComparison comparison) {
-            if (!*isDropped)
-                showResult(std::move(comparison));
-        });
+        [this](CheckedComparison comparison) { showResult(std::move(comparison)); });
 }
 
 void DifferencesPage::showResult(CheckedComparison comparison)

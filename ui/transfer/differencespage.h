@@ -7,7 +7,6 @@
 #include "ui/transfer/surveypage.h"
 
 #include <array>
-#include <atomic>
 #include <memory>
 #include <utility>
 
@@ -90,8 +89,8 @@ private:
     ComparePage *m_sideBySide = nullptr; // made when it is needed
     QPushButton *m_pick;
     QPushButton *m_compare;
-    CheckedComparison m_former;                     // its unchecked keys stay so in the next result
-    std::shared_ptr<std::atomic<bool>> m_isDropped; // of the work on the next result
+    CheckedComparison m_former; // its unchecked keys stay so in the next result
+    Call<void> m_preparing;     // the next result
     Call<void> m_findingPending;
     bool m_isSwapped = false;
 };

@@ -51,11 +51,6 @@ EventModel::EventModel(const EventLog &log, QObject *parent)
     connect(&m_slicer, &Slicer::finished, this, &EventModel::publish);
 }
 
-EventModel::~EventModel()
-{
-    *m_isCancelled = true;
-}
-
 Encoding EventModel::encodingOf(const WatchEvent &event) const
 {
     return m_rules().of(event).ruleOf(event.key).encoding;
@@ -73,7 +68,7 @@ void EventModel::stop()
         return;
     m_isStopped = true;
     m_matching.cancel();
-    *m_isCancelled = true;
+    m_stopSource.stop();
     publish();
 }
 
@@ -81,16 +76,16 @@ void EventModel::restart()
 {
     m_slicer.cancel();
     m_matching.cancel();
-    *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>(false)) = true;
+    m_stopSource.restart();
     QueryText text = m_filter.query;
     text.inValues = true;
     beginResetModel();
     m_isStopped = false;
     m_outcome = {Query(text)};
     m_isSearching = m_outcome.query.kind() != Query::Kind::Empty;
-    m_matcher = m_isSearching
-                    ? std::make_shared<EventMatcher>(m_outcome.query, m_rules(), m_isCancelled, &rowTexts)
-                    : nullptr;
+    m_matcher = m_isSearching ? std::make_shared<EventMatcher>(m_outcome.query, m_rules(),
+                                                               m_stopSource.token(), &rowTexts)
+                              : nullptr;
     m_rows.clear();
     m_otherRows.clear();
     m_found.clear();
@@ -150,10 +145,10 @@ void EventModel::matchNext()
     }
     m_matching = onWorker(
         this,
-        [events = std::move(events), matcher = m_matcher, isCancelled = m_isCancelled] {
+        [events = std::move(events), matcher = m_matcher](const StopToken &stop) {
             Judged judged;
             const QDeadlineTimer end(matchedMilliseconds);
-            for (size_t i = 0; i < events.size() && !*isCancelled && (i == 0 || !end.hasExpired()); ++i)
+            for (size_t i = 0; i < events.size() && !stop.isStopped() && (i == 0 || !end.hasExpired()); ++i)
                 judged.verdicts.push_back(events[i].isMarker() ? std::nullopt
                                                                : std::optional(matcher->match(events[i])));
             judged.tally = matcher->takeTally();

@@ -3,6 +3,7 @@
 
 #include "core/base/async/call.h"
 #include "core/base/async/slicer.h"
+#include "core/base/async/stoptoken.h"
 #include "core/history/watch/eventlog.h"
 #include "core/history/watch/eventmatcher.h"
 #include "core/values/content/encoding.h"
@@ -13,7 +14,6 @@
 #include <QStringList>
 #include <QVariant>
 
-#include <atomic>
 #include <deque>
 #include <functional>
 #include <memory>
@@ -51,7 +51,6 @@ public:
 
     /// `log` is borrowed.
     EventModel(const EventLog &log, QObject *parent);
-    ~EventModel() override;
 
     void setRules(Rules rules) { m_rules = std::move(rules); }
     [[nodiscard]] EventRules rules() const { return m_rules(); }
@@ -140,7 +139,7 @@ private:
     std::deque<qint64> m_otherRows; // of the reading that is not shown
     bool m_isSearching = false;
     bool m_isStopped = false;
-    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+    StopSource m_stopSource; // of m_matcher
     std::shared_ptr<EventMatcher> m_matcher;
     Call<void> m_matching;
 };

@@ -168,7 +168,7 @@ private:
             if (!matches && !hasLostRevision(m_start, stored.modRevision, stored.modRevision))
                 return false;
         }
-        return !m_progress.isCancelled;
+        return !m_progress.stop.isStopped();
     }
 
     const RaftLog &m_log;
@@ -195,7 +195,7 @@ bool replaceHistoryAfter(qint64 revision, const RaftLog &log, SnapshotContents &
             contents.leases.try_emplace(version.lease);
         contents.append(version);
     }
-    if (!contents.order.build(progress.isCancelled))
+    if (!contents.order.build(progress.stop))
         return false;
 
     ReplayedKeys keys(contents);
@@ -215,7 +215,7 @@ bool replaceHistoryAfter(qint64 revision, const RaftLog &log, SnapshotContents &
     }
     contents.facts.loss = std::move(loss);
     contents.decodeRecords();
-    return contents.order.build(progress.isCancelled) && isFilled;
+    return contents.order.build(progress.stop) && isFilled;
 }
 
 } // namespace
@@ -233,12 +233,12 @@ bool fillGapsFromLog(const MemberFiles &files, SnapshotContents &contents, Snaps
     const auto replayAll = [end](GapReplay &replay) { return replay.replayFromStart(end); };
     if (files.canBeRebuilt && replaceHistoryAfter(1, log, contents, progress, replayAll))
         return true;
-    if (progress.isCancelled || hasLostRevision(contents, 1, contents.facts.compacted.value))
+    if (progress.stop.isStopped() || hasLostRevision(contents, 1, contents.facts.compacted.value))
         return false;
 
     MemberFiles damaged = files;
     damaged.replay = LogReplay::run(log, contents, RecoveryChoice::Apply::None, progress);
-    const auto outcomes = damaged.replay ? RequestOutcomes::match(damaged, progress.isCancelled) : nullptr;
+    const auto outcomes = damaged.replay ? RequestOutcomes::match(damaged, progress.stop) : nullptr;
     if (!outcomes)
         return false;
     const std::vector<GapSpan> spans = spansOfGaps(files, *outcomes, end);

@@ -154,13 +154,13 @@ private:
 } // namespace
 
 std::optional<KeyTrail> trailOf(const MemberFiles &files, const RequestOutcomes &outcomes,
-                                const QByteArray &key, const std::atomic<bool> &isCancelled)
+                                const QByteArray &key, const StopToken &stop)
 {
     TrailWalk walk(files, outcomes, key);
     RaftLog::Reader reader(*files.log);
-    for (qsizetype row = 0; row < files.log->size() && !isCancelled; ++row)
+    for (qsizetype row = 0; row < files.log->size() && !stop.isStopped(); ++row)
         walk.addRow(row, RequestWrites(*files.log, reader, row));
-    return isCancelled ? std::nullopt : std::optional(walk.finish());
+    return stop.isStopped() ? std::nullopt : std::optional(walk.finish());
 }
 
 std::optional<QByteArray> valueOf(const MemberFiles &files, const TrailStep &step)

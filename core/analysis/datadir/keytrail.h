@@ -3,10 +3,10 @@
 
 #include "core/analysis/datadir/loggedrequest.h"
 #include "core/analysis/datadir/requestoutcome.h"
+#include "core/base/async/stoptoken.h"
 
 #include <QByteArray>
 
-#include <atomic>
 #include <optional>
 #include <vector>
 
@@ -67,7 +67,7 @@ struct KeyTrail
 
 /// Reads the whole log. Blocks. Empty if it was cancelled.
 [[nodiscard]] std::optional<KeyTrail> trailOf(const MemberFiles &files, const RequestOutcomes &outcomes,
-                                              const QByteArray &key, const std::atomic<bool> &isCancelled);
+                                              const QByteArray &key, const StopToken &stop);
 /// The value that a step of a trail writes. Blocks. Empty if it writes none, or the file has changed.
 [[nodiscard]] std::optional<QByteArray> valueOf(const MemberFiles &files, const TrailStep &step);
 
@@ -124,7 +124,7 @@ struct RowKeys
 /// Finds the keys that the request in `row` writes, and their former values. `only` limits the result to one
 /// key. May read the whole WAL up to the row. Blocks. Empty if it was cancelled.
 [[nodiscard]] std::optional<RowKeys> keysOfRow(const MemberFiles &files, const RequestOutcomes &outcomes,
-                                               qsizetype row, const std::atomic<bool> &isCancelled,
+                                               qsizetype row, const StopToken &stop,
                                                const std::optional<QByteArray> &only = {});
 
 } // namespace etcdscope

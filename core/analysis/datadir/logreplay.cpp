@@ -84,7 +84,7 @@ std::shared_ptr<const LogReplay> LogReplay::run(const RaftLog &log, SnapshotCont
     qint64 chosenTerm = 0;
     const bool knowsStart = isStartKnown(log, contents);
     while (reach.stop == Stop::None && reach.lastIndex < log.facts().lastIndex) {
-        if (progress.isCancelled)
+        if (progress.stop.isStopped())
             return nullptr;
         const std::optional<qsizetype> row = log.rowOf(reach.lastIndex + 1);
         if (!row)
@@ -136,7 +136,7 @@ std::shared_ptr<const LogReplay> LogReplay::run(const RaftLog &log, SnapshotCont
         replay->m_usersWithoutPassword = chosen->usersWithoutPassword;
         if (chosenChanges > 0) {
             keys.moveInto(contents, chosenChanges);
-            if (!contents.order.build(progress.isCancelled))
+            if (!contents.order.build(progress.stop))
                 return nullptr;
         }
     }

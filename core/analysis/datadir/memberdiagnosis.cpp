@@ -56,12 +56,12 @@ public:
     using State = StoredDatabase::State;
 
     MemberDiagnosis(MemberFiles &files, const MemberFolder &folder, const StoredDatabase &database,
-                    const std::atomic<bool> &isCancelled)
+                    const StopToken &stop)
         : m_files(files)
         , m_log(files.log->facts())
         , m_folder(folder)
         , m_database(database)
-        , m_isCancelled(isCancelled)
+        , m_stop(stop)
         , m_alarms(database.alarms)
     {
     }
@@ -135,7 +135,7 @@ private:
         const bool needsVersion = m_files.version.isEmpty();
         RaftLog::Reader reader(log);
         const qsizetype first = needsName || needsVersion ? 0 : log.rowOf(m_files.databaseIndex).value_or(0);
-        for (qsizetype row = first; row < log.size() && !m_isCancelled; ++row) {
+        for (qsizetype row = first; row < log.size() && !m_stop.isStopped(); ++row) {
             constexpr qsizetype maxRelevantSize = 8 * 1024;
             const RaftLog::Entry entry = log.at(row);
             const RequestStatus status = m_files.statusOf(entry);
@@ -170,7 +170,7 @@ private:
             index = store ? mark.index : 0;
             break;
         }
-        readV2State(m_files, store.value_or(SnappedStore()), index, m_isCancelled);
+        readV2State(m_files, store.value_or(SnappedStore()), index, m_stop);
         const auto own = std::ranges::find(m_files.members, m_files.memberId, &Member::id);
         if (own != m_files.members.end() && !own->name.isEmpty())
             m_files.name = own->name;
@@ -282,7 +282,7 @@ private:
             m_snapFiles[found->first] = found->second.openInto(*file) ? nullptr : std::move(file);
         }
         const RawFile *const file = m_snapFiles[found->first].get();
-        return file ? std::optional(snapFileMatchesChecksum(*file, m_isCancelled)) : std::nullopt;
+        return file ? std::optional(snapFileMatchesChecksum(*file, m_stop)) : std::nullopt;
     }
 
     /// Checks that etcd has a snapshot to start from. It uses the newest committed one. Before 3.7, it needs
@@ -344,7 +344,7 @@ private:
     const RaftLog::Facts &m_log;
     const MemberFolder &m_folder;
     const StoredDatabase &m_database;
-    const std::atomic<bool> &m_isCancelled;
+    const StopToken &m_stop;
     std::vector<Alarm> m_alarms;
     // The open .snap files by name. A file unpacked from an archive can be opened only once.
     std::map<QString, std::unique_ptr<RawFile>> m_snapFiles;
@@ -370,10 +370,10 @@ std::vector<RaftLog::SnapshotMark> agreedSnapshotsOf(const RaftLog &log)
 }
 
 bool diagnoseMember(MemberFiles &files, const MemberFolder &folder, const StoredDatabase &database,
-                    const std::atomic<bool> &isCancelled)
+                    const StopToken &stop)
 {
-    MemberDiagnosis(files, folder, database, isCancelled).run();
-    return !isCancelled;
+    MemberDiagnosis(files, folder, database, stop).run();
+    return !stop.isStopped();
 }
 
 } // namespace etcdscope

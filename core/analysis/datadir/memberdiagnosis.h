@@ -2,11 +2,11 @@
 #pragma once
 
 #include "core/analysis/datadir/raftlog.h"
+#include "core/base/async/stoptoken.h"
 #include "core/store/maintenance.h"
 
 #include <QString>
 
-#include <atomic>
 #include <vector>
 
 namespace etcdscope {
@@ -44,6 +44,6 @@ struct StoredDatabase
 /// Each MemberFault::Effect was observed with etcd 3.4, 3.5, 3.6 and 3.7. tst_memberdiagnosis checks it
 /// against the installed etcd.
 [[nodiscard]] bool diagnoseMember(MemberFiles &files, const MemberFolder &folder,
-                                  const StoredDatabase &database, const std::atomic<bool> &isCancelled);
+                                  const StoredDatabase &database, const StopToken &stop);
 
 } // namespace etcdscope

@@ -17,8 +17,7 @@ OutcomeMatching::OutcomeMatching(std::shared_ptr<const MemberFiles> files)
     const bool isLong = files->log->size() > 100'000;
     const auto start = [this, files = std::move(files)] {
         m_matching = onWorker(
-            this,
-            [files, isCancelled = m_isCancelled] { return RequestOutcomes::match(*files, *isCancelled); },
+            this, [files](const StopToken &stop) { return RequestOutcomes::match(*files, stop); },
             [this](std::shared_ptr<const RequestOutcomes> outcomes) {
                 m_outcomes = std::move(outcomes);
                 emit requestOutcomesMatched();
@@ -27,11 +26,6 @@ OutcomeMatching::OutcomeMatching(std::shared_ptr<const MemberFiles> files)
     // For a long WAL, delay the start, because two other long tasks are running: building the tab and listing
     // the requests. On two cores, a third would stall the window.
     isLong ? QTimer::singleShot(std::chrono::milliseconds(200), this, start) : start();
-}
-
-OutcomeMatching::~OutcomeMatching()
-{
-    *m_isCancelled = true;
 }
 
 } // namespace etcdscope

@@ -5,7 +5,6 @@
 
 #include <QObject>
 
-#include <atomic>
 #include <memory>
 
 namespace etcdscope {
@@ -14,7 +13,7 @@ class RequestOutcomes;
 struct MemberFiles;
 
 /// Runs RequestOutcomes::match() on a worker, once for all views of a data directory. SessionObservers owns
-/// it. The destructor cancels the work.
+/// it. Destroying it cancels the work.
 class OutcomeMatching final : public QObject
 {
     Q_OBJECT
@@ -22,7 +21,6 @@ class OutcomeMatching final : public QObject
 
 public:
     explicit OutcomeMatching(std::shared_ptr<const MemberFiles> files);
-    ~OutcomeMatching() override;
 
     /// Null before requestOutcomesMatched().
     [[nodiscard]] std::shared_ptr<const RequestOutcomes> outcomes() const { return m_outcomes; }
@@ -32,7 +30,6 @@ signals:
     void requestOutcomesMatched();
 
 private:
-    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     std::shared_ptr<const RequestOutcomes> m_outcomes;
     Call<void> m_matching;
 };

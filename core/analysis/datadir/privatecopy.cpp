@@ -42,7 +42,7 @@ std::optional<SnapshotFault> copyFirstBytes(const RawFile &file, qint64 size, Wh
         rule == WhileCopying::MustNotChange ? metaPagesOnWindows(file) : QByteArray();
     QByteArray piece;
     for (qint64 offset = 0; offset < size; offset += piece.size()) {
-        if (progress.isCancelled)
+        if (progress.stop.isStopped())
             return SnapshotFault{SnapshotFault::Kind::Cancelled};
         piece.resize(std::min(privateCopyPiece, size - offset));
         const bool isRead = file.read(offset, piece.data(), piece.size());
@@ -83,7 +83,7 @@ std::optional<SnapshotFault> copyRunningSegment(const RawFile &segment, RawFile 
     constexpr qint64 sector = 512;
     QByteArray piece;
     qint64 end = segment.size();
-    while (end > 0 && !progress.isCancelled) {
+    while (end > 0 && !progress.stop.isStopped()) {
         piece.resize(std::min(privateCopyPiece, end));
         end -= piece.size();
         if (!segment.read(end, piece.data(), piece.size()))

@@ -31,7 +31,7 @@ std::vector<SegmentScan> scanLogSegments(const std::vector<LogSegment> &segments
     std::vector<SegmentScan> scans(segments.size());
     std::atomic<size_t> next = 0;
     const auto work = [&] {
-        for (size_t i = next++; i < segments.size() && !progress.isCancelled; i = next++)
+        for (size_t i = next++; i < segments.size() && !progress.stop.isStopped(); i = next++)
             scans[i] = SegmentScan::read(segments[i].file.get(), i + 1 == segments.size(), progress);
     };
     // Avoid the thread pool: the caller runs in it, and could wait forever if the pool is full.
@@ -51,7 +51,7 @@ std::shared_ptr<const RaftLog> RaftLog::read(std::vector<LogSegment> segments, S
 {
     std::ranges::sort(segments, [](const LogSegment &a, const LogSegment &b) { return a.name < b.name; });
     std::vector<SegmentScan> scans = scanLogSegments(segments, progress);
-    if (progress.isCancelled)
+    if (progress.stop.isStopped())
         return nullptr;
     auto log = std::make_shared<RaftLog>();
     RaftLogBuilder builder(*log);

@@ -48,9 +48,9 @@ bool isInRequestGroup(const LoggedRequest &request, RequestGroup group)
 class LoggedRequestMatcher final
 {
 public:
-    LoggedRequestMatcher(const RequestFilter &filter, std::shared_ptr<std::atomic<bool>> isCancelled)
+    LoggedRequestMatcher(const RequestFilter &filter, StopToken stop)
         : m_filter(filter)
-        , m_matcher(filter.query, filter.rules, std::move(isCancelled))
+        , m_matcher(filter.query, filter.rules, std::move(stop))
         , m_isPlain(filter.query.kind() == Query::Kind::Plain)
         , m_needsValues(filter.query.needsValues())
         , m_usesLease(filter.query.uses(QuerySubject::Kind::Lease))
@@ -220,10 +220,11 @@ private:
 } // namespace
 
 std::optional<FilteredRequests> filterRequests(const RaftLog &log, const RequestFilter &filter,
-                                               const std::shared_ptr<RequestFilterProgress> &progress)
+                                               const std::shared_ptr<RequestFilterProgress> &progress,
+                                               const StopToken &stop)
 {
     FilteredRequests found;
-    LoggedRequestMatcher matcher(filter, {progress, &progress->isCancelled});
+    LoggedRequestMatcher matcher(filter, stop);
     RaftLog::Reader reader(log);
     const bool takesAll = filter.takesAll();
     const bool hasDeletes = filter.group == RequestGroup::All || filter.group == RequestGroup::Deletes;
@@ -250,7 +251,7 @@ std::optional<FilteredRequests> filterRequests(const RaftLog &log, const Request
             return std::nullopt;
         return matcher.matchRequest(request);
     };
-    for (qsizetype row = 0; row < log.size() && !progress->isCancelled; ++row) {
+    for (qsizetype row = 0; row < log.size() && !stop.isStopped(); ++row) {
         const std::optional<QueryVerdict> verdict = judge(row);
         if (verdict)
             found.tally.count(*verdict);
@@ -259,7 +260,7 @@ std::optional<FilteredRequests> filterRequests(const RaftLog &log, const Request
         progress->rows.store(row + 1, std::memory_order_relaxed);
         progress->matches.store(qint64(found.rows.size()), std::memory_order_relaxed);
     }
-    if (progress->isCancelled)
+    if (stop.isStopped())
         return std::nullopt;
     return found;
 }
@@ -268,18 +269,17 @@ RequestStepTest requestStepTest(const RequestFilter &filter)
 {
     if (filter.takesAll())
         return {};
-    return std::bind_front(
-        &LoggedRequestMatcher::matches,
-        std::make_shared<LoggedRequestMatcher>(filter, std::make_shared<std::atomic<bool>>(false)));
+    return std::bind_front(&LoggedRequestMatcher::matches,
+                           std::make_shared<LoggedRequestMatcher>(filter, StopToken()));
 }
 
 std::optional<qsizetype> firstMatchingName(const QByteArrayList &names, const RequestFilter &filter,
-                                           const std::shared_ptr<std::atomic<bool>> &isCancelled)
+                                           const StopToken &stop)
 {
     if (filter.query.kind() == Query::Kind::Empty)
         return std::nullopt;
-    QueryMatcher matcher(filter.query, filter.rules, isCancelled);
-    for (qsizetype i = 0; i < names.size() && !*isCancelled; ++i) {
+    QueryMatcher matcher(filter.query, filter.rules, stop);
+    for (qsizetype i = 0; i < names.size() && !stop.isStopped(); ++i) {
         if (matcher.matchUncounted({.key = names[i], .isValueLost = true}) == QueryVerdict::Yes)
             return i;
     }

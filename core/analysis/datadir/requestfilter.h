@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/analysis/datadir/loggedrequest.h"
+#include "core/base/async/stoptoken.h"
 #include "core/keys/query/query.h"
 #include "core/keys/query/querytally.h"
 #include "core/values/preferences/formatrules.h"
@@ -58,18 +59,17 @@ struct FilteredRequests
     qint64 unreadable = 0; ///< rows that were skipped because their file changed or they cannot be decoded
 };
 
-/// Lets another thread read the progress of filterRequests(), and cancel it.
+/// Lets another thread read the progress of filterRequests().
 struct RequestFilterProgress
 {
     std::atomic<qint64> rows = 0; ///< the rows checked so far, out of RaftLog::size()
     std::atomic<qint64> matches = 0;
-    std::atomic<bool> isCancelled = false;
 };
 
 /// Blocks. Empty if it was cancelled.
 [[nodiscard]] std::optional<FilteredRequests>
 filterRequests(const RaftLog &log, const RequestFilter &filter,
-               const std::shared_ptr<RequestFilterProgress> &progress);
+               const std::shared_ptr<RequestFilterProgress> &progress, const StopToken &stop = {});
 
 /// Returns whether a filter matches one range, put or delete of a transaction. Not thread-safe.
 using RequestStepTest = std::function<bool(const LoggedRequest::Step &)>;
@@ -78,8 +78,7 @@ using RequestStepTest = std::function<bool(const LoggedRequest::Step &)>;
 [[nodiscard]] RequestStepTest requestStepTest(const RequestFilter &filter);
 
 /// The index of the first key in `names` that matches the query by name alone. Blocks.
-[[nodiscard]] std::optional<qsizetype>
-firstMatchingName(const QByteArrayList &names, const RequestFilter &filter,
-                  const std::shared_ptr<std::atomic<bool>> &isCancelled);
+[[nodiscard]] std::optional<qsizetype> firstMatchingName(const QByteArrayList &names,
+                                                         const RequestFilter &filter, const StopToken &stop);
 
 } // namespace etcdscope

@@ -25,13 +25,13 @@ namespace etcdscope {
 class RevisionMatcher final
 {
 public:
-    RevisionMatcher(const MemberFiles &files, RequestOutcomes &outcomes, const std::atomic<bool> &isCancelled)
+    RevisionMatcher(const MemberFiles &files, RequestOutcomes &outcomes, const StopToken &stop)
         : m_files(files)
         , m_log(*files.log)
         , m_reader(m_log)
         , m_history(*files.contents)
         , m_outcomes(outcomes)
-        , m_isCancelled(isCancelled)
+        , m_stop(stop)
     {
     }
 
@@ -140,7 +140,7 @@ private:
         const RevisionBounds known = m_outcomes.boundsBefore(row);
         before = {std::max(before.low, known.low), std::min(before.high, known.high)};
         m_outcomes.setBoundsBefore(row, before);
-        return before.low <= before.high && !m_isCancelled;
+        return before.low <= before.high && !m_stop.isStopped();
     }
 
     /// The first pass: narrows the revision bounds from the newest entry to the oldest. It also visits
@@ -155,7 +155,7 @@ private:
         RevisionBounds now = boundsAtEnd();
         qint64 next = m_files.databaseIndex + 1;
         m_hashes.resize(size_t(m_log.size()));
-        for (qsizetype row = m_log.size() - 1; row >= 0 && !m_isCancelled; --row) {
+        for (qsizetype row = m_log.size() - 1; row >= 0 && !m_stop.isStopped(); --row) {
             if (m_log.at(row).isOverwritten)
                 continue;
             const RequestWrites one(m_log, m_reader, row);
@@ -187,7 +187,7 @@ private:
             if (!narrowBounds(row, now))
                 return false;
         }
-        return !m_isCancelled;
+        return !m_stop.isStopped();
     }
 
     void recordRevisionEvidence(qsizetype row, const RequestWrites &one, qint64 revision)
@@ -380,7 +380,7 @@ private:
             return;
         // Replay one more entry, so that the outcome of row `last` is also checked against the database.
         const qint64 lastIndex = std::min(m_log.at(last).index + 1, m_files.databaseIndex);
-        const std::vector<ReplayedRow> rows = replayFirstRequests(m_log, lastIndex, m_isCancelled);
+        const std::vector<ReplayedRow> rows = replayFirstRequests(m_log, lastIndex, m_stop);
         if (rows.empty() ||
             !std::ranges::all_of(rows, [this](const auto &one) { return agreesWithDatabase(one); }))
             return;
@@ -408,7 +408,7 @@ private:
         bool mayBeRepeated =
             QVersionNumber::fromString(QLatin1String(m_files.version)) < QVersionNumber(3, 5);
         RevisionBounds now = boundsAtEnd();
-        for (qsizetype row = 0; row < m_log.size() && !m_isCancelled; ++row) {
+        for (qsizetype row = 0; row < m_log.size() && !m_stop.isStopped(); ++row) {
             const RaftLog::Entry entry = m_log.at(row);
             if (isApplied(entry))
                 continue;
@@ -440,7 +440,7 @@ private:
     RaftLog::Reader m_reader;
     const DatabaseHistory m_history;
     RequestOutcomes &m_outcomes;
-    const std::atomic<bool> &m_isCancelled;
+    const StopToken &m_stop;
     std::vector<quint32> m_hashes;   // per row, a hash of the keys and values that it writes
     std::deque<Witness> m_witnesses; // only the oldest maxWitnesses are kept, in WAL order
     // The first row from which authentication, or an alarm, may have been on.
@@ -449,12 +449,11 @@ private:
     RevisionBounds m_end; // the bounds after the last applied entry
 };
 
-std::shared_ptr<const RequestOutcomes> RequestOutcomes::match(const MemberFiles &files,
-                                                              const std::atomic<bool> &isCancelled)
+std::shared_ptr<const RequestOutcomes> RequestOutcomes::match(const MemberFiles &files, const StopToken &stop)
 {
     auto outcomes = std::make_shared<RequestOutcomes>();
-    RevisionMatcher(files, *outcomes, isCancelled).run();
-    return isCancelled ? nullptr : outcomes;
+    RevisionMatcher(files, *outcomes, stop).run();
+    return stop.isStopped() ? nullptr : outcomes;
 }
 
 RequestOutcome RequestOutcomes::at(qsizetype row) const

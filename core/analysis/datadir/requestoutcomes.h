@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/analysis/datadir/requestoutcome.h"
+#include "core/base/async/stoptoken.h"
 
-#include <atomic>
 #include <limits>
 #include <memory>
 #include <optional>
@@ -22,7 +22,7 @@ public:
     /// Matches the WAL with the database. This decodes every request and is slow, so the request list is
     /// shown without waiting for it. Blocks. Null if it was cancelled.
     [[nodiscard]] static std::shared_ptr<const RequestOutcomes> match(const MemberFiles &files,
-                                                                      const std::atomic<bool> &isCancelled);
+                                                                      const StopToken &stop);
 
     [[nodiscard]] RequestOutcome at(qsizetype row) const;
     /// The revision of the store just before this row.

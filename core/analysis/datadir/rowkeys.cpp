@@ -19,7 +19,7 @@ class FormerValueSearch final
 {
 public:
     FormerValueSearch(const MemberFiles &files, const RequestOutcomes &outcomes, qsizetype row,
-                      const std::atomic<bool> &isCancelled, std::optional<QByteArray> only)
+                      const StopToken &stop, std::optional<QByteArray> only)
         : m_files(files)
         , m_log(*files.log)
         , m_reader(m_log)
@@ -28,7 +28,7 @@ public:
         , m_row(row)
         , m_one(m_log, m_reader, row)
         , m_before(outcomes.boundsBefore(row))
-        , m_isCancelled(isCancelled)
+        , m_stop(stop)
         , m_only(std::move(only))
     {
     }
@@ -48,7 +48,7 @@ public:
         const bool isLogWhole = hasRange && !isStored && addKeysFromLog();
         m_result.mayLackKeys = hasRange && !isStored && !isLogWhole;
         findPreviousValues();
-        for (auto found = m_found.begin(); found != m_found.end() && !m_isCancelled; ++found)
+        for (auto found = m_found.begin(); found != m_found.end() && !m_stop.isStopped(); ++found)
             addWritesOfKeyToResult(found->first, found->second.former);
         return std::move(m_result);
     }
@@ -95,7 +95,7 @@ private:
                 (state.version && (!m_one.isRevoke() || state.version->lease == m_one.request.lease)))
                 addKey(key);
         };
-        const auto goesOn = [this] { return !m_isCancelled && !m_result.isCut; };
+        const auto goesOn = [this] { return !m_stop.isStopped() && !m_result.isCut; };
         const VersionNumber end = log.countUpTo(m_before.high);
         for (VersionNumber number = 0; m_one.isRevoke() && number < end && goesOn(); ++number) {
             if (m_one.request.lease != 0 && log.at(number).lease == m_one.request.lease)
@@ -121,7 +121,7 @@ private:
     {
         bool isWhole = m_outcomes.storeWasEmptyAtWalStart();
         qint64 index = 0;
-        for (qsizetype row = 0; row < m_row && !m_isCancelled && !m_result.isCut; ++row) {
+        for (qsizetype row = 0; row < m_row && !m_stop.isStopped() && !m_result.isCut; ++row) {
             const RequestWrites earlier(m_log, m_reader, row);
             if (earlier.entry.isOverwritten)
                 continue;
@@ -180,7 +180,7 @@ private:
     {
         std::erase_if(m_open, [&](const auto &open) {
             const DatabaseHistory::State state =
-                m_isCancelled ? DatabaseHistory::State() : m_history.stateOf(open.first, at);
+                m_stop.isStopped() ? DatabaseHistory::State() : m_history.stateOf(open.first, at);
             if (state.isKnown && !(state.version && resolveIfRevoked(*open.second, state.version->lease)))
                 useStoredVersion(*open.second, state.version);
             return state.isKnown;
@@ -250,7 +250,7 @@ private:
         for (auto write = one.writes.rbegin(); write != one.writes.rend(); ++write) {
             const KeyRange range = write->range();
             for (auto open = m_open.lower_bound(range.begin);
-                 open != m_open.end() && range.contains(open->first) && !m_isCancelled;) {
+                 open != m_open.end() && range.contains(open->first) && !m_stop.isStopped();) {
                 if (!fates)
                     fates.emplace(m_history, m_outcomes, one, row);
                 open = resolveFromWrite(row, one, *fates, *write, open->first, *open->second)
@@ -266,7 +266,7 @@ private:
         bool hasGap = false;
         qint64 next = m_one.entry.index;
         resolveFromDatabase(m_before);
-        for (qsizetype row = m_row - 1; row >= 0 && !m_open.empty() && !m_isCancelled; --row) {
+        for (qsizetype row = m_row - 1; row >= 0 && !m_open.empty() && !m_stop.isStopped(); --row) {
             if (m_log.at(row).isOverwritten)
                 continue;
             const RequestWrites one(m_log, m_reader, row);
@@ -282,7 +282,7 @@ private:
                 resolveFromDatabase(m_outcomes.boundsBefore(row));
             }
         }
-        for (auto open = m_open.begin(); open != m_open.end() && !m_isCancelled; ++open)
+        for (auto open = m_open.begin(); open != m_open.end() && !m_stop.isStopped(); ++open)
             resolveOlderThanLog(open->first, *open->second, hasGap, next);
     }
 
@@ -339,7 +339,7 @@ private:
     const qsizetype m_row;
     const RequestWrites m_one;
     const RevisionBounds m_before;
-    const std::atomic<bool> &m_isCancelled;
+    const StopToken &m_stop;
     const std::optional<QByteArray> m_only;
     std::map<QByteArray, Found> m_found;
     std::map<QByteArray, Found *> m_open;             // the keys whose former value is still being searched
@@ -351,10 +351,10 @@ private:
 } // namespace
 
 std::optional<RowKeys> keysOfRow(const MemberFiles &files, const RequestOutcomes &outcomes, qsizetype row,
-                                 const std::atomic<bool> &isCancelled, const std::optional<QByteArray> &only)
+                                 const StopToken &stop, const std::optional<QByteArray> &only)
 {
-    RowKeys keys = FormerValueSearch(files, outcomes, row, isCancelled, only).findKeysAndPreviousValues();
-    return isCancelled ? std::nullopt : std::optional(std::move(keys));
+    RowKeys keys = FormerValueSearch(files, outcomes, row, stop, only).findKeysAndPreviousValues();
+    return stop.isStopped() ? std::nullopt : std::optional(std::move(keys));
 }
 
 } // namespace etcdscope

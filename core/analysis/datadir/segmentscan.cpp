@@ -99,7 +99,7 @@ private:
     {
         if (offset > m_reported)
             m_progress.done += offset - std::exchange(m_reported, offset);
-        return !m_progress.isCancelled;
+        return !m_progress.stop.isStopped();
     }
 
     Status scanRecord(const LogRecord &record)
@@ -186,7 +186,7 @@ private:
         for (qint64 end = m_size; !m_writtenEnd; end -= logChunkBytes) {
             const qint64 begin = std::max(m_offset, end - logChunkBytes);
             const std::optional<QByteArrayView> bytes = m_probe.bytes(begin, end - begin);
-            if (!bytes || m_progress.isCancelled) {
+            if (!bytes || m_progress.stop.isStopped()) {
                 m_writtenEnd = end;
             } else if (!hasOnlyZeroBytes(*bytes)) {
                 const auto last = std::find_if(bytes->rbegin(), bytes->rend(), [](char c) { return c != 0; });
@@ -202,7 +202,7 @@ private:
     std::vector<RaftLogFault::Span> zeroSectors(qint64 begin, qint64 end, size_t limit)
     {
         std::vector<RaftLogFault::Span> spans;
-        while (begin < end && !m_progress.isCancelled) {
+        while (begin < end && !m_progress.stop.isStopped()) {
             const qint64 size = std::min(logSectorBytes - begin % logSectorBytes, end - begin);
             m_searchBudget -= size;
             if (const auto bytes = m_probe.bytes(begin, size); bytes && hasOnlyZeroBytes(*bytes)) {

@@ -14,7 +14,7 @@
 namespace etcdscope {
 
 /// A .snap file is a protobuf message. Field 1 is the CRC of field 2, which has the data.
-bool snapFileMatchesChecksum(const RawFile &file, const std::atomic<bool> &isCancelled)
+bool snapFileMatchesChecksum(const RawFile &file, const StopToken &stop)
 {
     constexpr qint64 pieceSize = qint64(1024) * 1024;
     FileWindow window(file);
@@ -30,7 +30,7 @@ bool snapFileMatchesChecksum(const RawFile &file, const std::atomic<bool> &isCan
     if (data.value == 0 || data.value != quint64(file.size() - offset))
         return false;
     quint32 checksum = 0;
-    for (; offset < file.size() && !isCancelled; offset += pieceSize) {
+    for (; offset < file.size() && !stop.isStopped(); offset += pieceSize) {
         const auto piece = window.bytes(offset, std::min(pieceSize, file.size() - offset));
         if (!piece)
             return false;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
+
 #include <QByteArray>
 
-#include <atomic>
 #include <map>
 #include <optional>
 
@@ -12,7 +13,7 @@ namespace etcdscope {
 class RawFile;
 
 /// Whether a member's .snap file matches its checksum. Blocks.
-[[nodiscard]] bool snapFileMatchesChecksum(const RawFile &file, const std::atomic<bool> &isCancelled);
+[[nodiscard]] bool snapFileMatchesChecksum(const RawFile &file, const StopToken &stop);
 
 /// The v2 store in a .snap file.
 struct SnappedStore

@@ -2,7 +2,7 @@
 #include "core/analysis/datadir/snapshotopening.h"
 
 #include "core/analysis/datadir/memberfiles.h"
-#include "core/base/async/background.h"
+#include "core/base/async/onworker.h"
 #include "core/client/snapshot/snapshotcontents.h"
 #include "core/client/snapshot/snapshotservices.h"
 
@@ -15,20 +15,16 @@ SnapshotOpening::SnapshotOpening(const QString &path, const RecoveryChoice &choi
     : QObject(parent)
     , m_progress(std::make_shared<SnapshotProgress>())
 {
-    inBackground(
+    m_reading = onWorker(
         this,
-        [path, choice, open, progress = m_progress] {
+        [path, choice, open, progress = m_progress](const StopToken &stop) {
+            progress->stop = stop;
             return readStoredFiles(path, choice, *progress, open);
         },
         [this](const StoredFiles &files) {
             m_files = files;
             emit finished();
         });
-}
-
-SnapshotOpening::~SnapshotOpening()
-{
-    m_progress->isCancelled = true;
 }
 
 double SnapshotOpening::progress() const

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/analysis/datadir/storedfiles.h"
+#include "core/base/async/call.h"
 #include "core/client/snapshot/snapshotfault.h"
 #include "core/store/recovery.h"
 #include "core/store/services.h"
@@ -30,7 +31,6 @@ class SnapshotOpening final : public QObject
 public:
     explicit SnapshotOpening(const QString &path, const RecoveryChoice &choice = {},
                              QObject *parent = nullptr, FileOpening open = nullptr);
-    ~SnapshotOpening() override;
 
     /// How much of the file is read, from 0 to 1.
     [[nodiscard]] double progress() const;
@@ -50,6 +50,7 @@ signals:
 private:
     const std::shared_ptr<SnapshotProgress> m_progress;
     StoredFiles m_files;
+    Call<void> m_reading;
 };
 
 } // namespace etcdscope

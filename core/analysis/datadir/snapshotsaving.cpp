@@ -20,6 +20,7 @@ SnapshotSaving::SnapshotSaving(const QString &source, const RecoveryChoice &choi
     : Job(Type::Snapshot, State::Running, parent)
     , m_shared(std::make_shared<Shared>())
 {
+    m_shared->progress.stop = m_stopSource.token();
     inBackground(
         this, [source, choice, path, shared = m_shared] { return save(source, choice, path, *shared); },
         [this](const Outcome &outcome) {
@@ -27,13 +28,8 @@ SnapshotSaving::SnapshotSaving(const QString &source, const RecoveryChoice &choi
             if (!outcome.fault && !outcome.error)
                 setState(State::Finished);
             else
-                setState(m_shared->progress.isCancelled ? State::Stopped : State::Failed);
+                setState(m_stopSource.isStopped() ? State::Stopped : State::Failed);
         });
-}
-
-SnapshotSaving::~SnapshotSaving()
-{
-    m_shared->progress.isCancelled = true;
 }
 
 SnapshotSaving::Outcome SnapshotSaving::save(const QString &source, const RecoveryChoice &choice,
@@ -83,7 +79,7 @@ void SnapshotSaving::stop()
 {
     if (state() != State::Running)
         return;
-    m_shared->progress.isCancelled = true;
+    m_stopSource.stop();
     setState(State::Stopping);
 }
 

@@ -4,6 +4,7 @@
 #include "core/analysis/datadir/snapshotwriter.h"
 #include "core/analysis/datadir/storedfiles.h"
 #include "core/base/async/job.h"
+#include "core/base/async/stoptoken.h"
 #include "core/store/snapshotinfo.h"
 
 #include <memory>
@@ -31,7 +32,6 @@ public:
 
     SnapshotSaving(const QString &source, const RecoveryChoice &choice, const QString &path,
                    QObject *parent = nullptr);
-    ~SnapshotSaving() override;
 
     [[nodiscard]] Step step() const;
     /// progress() and total() refer to the current step only.
@@ -49,6 +49,7 @@ private:
                                       const QString &path, Shared &shared);
 
     const std::shared_ptr<Shared> m_shared;
+    StopSource m_stopSource; // the job stays in the state Stopping until the worker has answered
     Outcome m_outcome;
 };
 

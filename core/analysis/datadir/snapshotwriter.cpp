@@ -168,7 +168,7 @@ private:
                 zeros.resize(std::max(zeros.size(), qsizetype(version.valueSize)), '\0');
                 value = QByteArrayView(zeros).first(version.valueSize);
             }
-            if (!value || isFailed || m_progress.isCancelled)
+            if (!value || isFailed || m_progress.stop.isStopped())
                 return false;
             sub = std::exchange(revision, version.modRevision) == version.modRevision ? sub + 1 : 0;
             encodeKeyValue(message, version, *value);
@@ -232,7 +232,7 @@ Result<WrittenSnapshot> writeSnapshot(const SnapshotContents &contents,
         result = file.append(digest.finish());
     if (result)
         result = file.synchronize();
-    if (result && progress.isCancelled)
+    if (result && progress.stop.isStopped())
         return unreadable;
     if (result)
         result = file.commit();

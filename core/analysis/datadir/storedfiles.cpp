@@ -49,6 +49,8 @@ public:
         m_facts.choice.apply = std::max(m_facts.choice.apply, RecoveryChoice::Apply::Agreed);
         m_files->path = m_facts.path;
         m_database.isArchiveDamaged = m_facts.loss.has_value();
+        for (Part *part : {&m_ofDatabase, &m_ofLog, &m_ofReplay})
+            part->progress.stop = progress.stop;
     }
 
     [[nodiscard]] StoredFiles run()
@@ -57,7 +59,7 @@ public:
         while (result.wait_for(std::chrono::milliseconds(20)) != std::future_status::ready)
             updateProgress();
         updateProgress();
-        return m_progress.isCancelled ? cancelledReading() : result.get();
+        return m_progress.stop.isStopped() ? cancelledReading() : result.get();
     }
 
 private:
@@ -74,7 +76,6 @@ private:
         qint64 done = 0;
         qint64 total = 0;
         for (Part *part : {&m_ofDatabase, &m_ofLog, &m_ofReplay}) {
-            part->progress.isCancelled = m_progress.isCancelled.load();
             const auto whole = double(part->progress.total);
             const double share = part->isFinished ? 1 : whole > 0 ? double(part->progress.done) / whole : 0;
             done += qint64(std::clamp(share, 0.0, 1.0) * double(part->bytes));
@@ -283,7 +284,7 @@ private:
         facts.choice.ignoresDatabase = rebuilds;
         m_files->contents = m_contents;
         m_files->areGapsFilled = !rebuilds && fillGapsFromLog(*m_files, *m_contents, m_ofReplay.progress);
-        if (m_ofReplay.progress.isCancelled)
+        if (m_ofReplay.progress.stop.isStopped())
             return cancelledReading();
         m_files->replay = LogReplay::run(*m_files->log, *m_contents, facts.choice.apply, m_ofReplay.progress);
         if (!m_files->replay)
@@ -293,7 +294,7 @@ private:
             facts.loss =
                 DatabaseLoss{.gaps = {{2, 2}}, .isEndLost = true, .detail = u"no database was read"_s};
         if (!m_contents->keepChosenKeys(m_ofReplay.progress) ||
-            !diagnoseMember(*m_files, m_found.folder, m_database, m_ofReplay.progress.isCancelled) ||
+            !diagnoseMember(*m_files, m_found.folder, m_database, m_ofReplay.progress.stop) ||
             (rebuilds && !rebuildFromLog()))
             return cancelledReading();
         m_ofReplay.isFinished = true;

@@ -33,15 +33,14 @@ Survivor::Flaw flawOfFiles(const MemberFiles &files)
     return own != files.members.end() && own->isLearner ? Survivor::Flaw::Learner : Survivor::Flaw::None;
 }
 
-void keepNewestChanges(Survivor &survivor, const SnapshotContents &contents,
-                       const std::atomic<bool> &isCancelled)
+void keepNewestChanges(Survivor &survivor, const SnapshotContents &contents, const StopToken &stop)
 {
     constexpr qsizetype maxBytes = 16 * 1024 * 1024;
     std::vector<LostKey> changes;
     QSet<QByteArrayView> seen;
     qsizetype bytes = 0;
     survivor.changesSince = contents.facts.compacted.value;
-    for (VersionNumber end = contents.log.countUpTo(survivor.revision); end > 0 && !isCancelled; --end) {
+    for (VersionNumber end = contents.log.countUpTo(survivor.revision); end > 0 && !stop.isStopped(); --end) {
         const StoredVersion version = contents.log.at(end - 1);
         if (seen.contains(version.key))
             continue;
@@ -78,7 +77,7 @@ Survivor Survivor::of(const Member &member, const MemberStatus &status)
             .revision = status.position.value};
 }
 
-Survivor Survivor::of(const MemberFiles &files, const std::atomic<bool> &isCancelled)
+Survivor Survivor::of(const MemberFiles &files, const StopToken &stop)
 {
     const RaftLog::Facts &log = files.log->facts();
     Survivor survivor{.path = files.path,
@@ -114,7 +113,7 @@ Survivor Survivor::of(const MemberFiles &files, const std::atomic<bool> &isCance
     else if (survivor.keptIndex == agreed.lastIndex)
         survivor.revision = agreed.revision;
     if (survivor.revision > 0 && survivor.revision <= files.facts().position.value)
-        keepNewestChanges(survivor, *files.contents, isCancelled);
+        keepNewestChanges(survivor, *files.contents, stop);
     return survivor;
 }
 

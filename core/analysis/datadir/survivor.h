@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/store/members.h"
 
 #include <QByteArray>
 #include <QString>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -40,7 +40,7 @@ struct Survivor
 
     [[nodiscard]] static Survivor of(const Member &member, const MemberStatus &status);
     /// `files` must be read with Apply::Agreed. The result refers to their WAL, not their database. Blocks.
-    [[nodiscard]] static Survivor of(const MemberFiles &files, const std::atomic<bool> &isCancelled);
+    [[nodiscard]] static Survivor of(const MemberFiles &files, const StopToken &stop);
 
     QString path = {}; ///< the data directory or archive; empty for a running member that was queried
     QString name = {};

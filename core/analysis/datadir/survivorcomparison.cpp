@@ -16,13 +16,12 @@ namespace etcdscope {
 namespace {
 
 /// The first index at which the logs have different entries. Empty if none is known.
-std::optional<qint64> forkOfLogs(const Survivor &one, const Survivor &other,
-                                 const std::atomic<bool> &isCancelled)
+std::optional<qint64> forkOfLogs(const Survivor &one, const Survivor &other, const StopToken &stop)
 {
     if (!one.log || !other.log || one.log == other.log)
         return std::nullopt;
     std::optional<qint64> fork;
-    for (qsizetype row = one.log->size() - 1; row >= 0 && !isCancelled; --row) {
+    for (qsizetype row = one.log->size() - 1; row >= 0 && !stop.isStopped(); --row) {
         const RaftLog::Entry entry = one.log->at(row);
         const std::optional<qsizetype> otherRow = other.log->rowOf(entry.index);
         if (entry.isOverwritten || !otherRow)
@@ -130,12 +129,11 @@ struct LostEntries
 
 /// Fills `loss` from the requests of the entries after index `after`. Each entry is read from the first of
 /// `logs` that has it. A copy that is known to be committed is preferred.
-void fillLossFromLogs(SurvivorLoss &loss, std::vector<LostEntries> logs, qint64 after,
-                      const std::atomic<bool> &isCancelled)
+void fillLossFromLogs(SurvivorLoss &loss, std::vector<LostEntries> logs, qint64 after, const StopToken &stop)
 {
     RequestedKeys requested;
     qint64 certain = 0;
-    while (!isCancelled) {
+    while (!stop.isStopped()) {
         LostEntries *best = nullptr;
         // The best log so far: its next index, and whether that entry may be uncommitted. The lowest wins.
         std::pair<qint64, bool> rank{std::numeric_limits<qint64>::max(), true};
@@ -191,7 +189,7 @@ void fillLossFromHistory(SurvivorLoss &loss, const Survivor &source, qint64 revi
 /// `order` has the indexes of this cluster's survivors, sorted by keptIndex, highest first.
 std::vector<SurvivorLoss> lossesOfChoosing(size_t chosen, const std::vector<Survivor> &survivors,
                                            const std::vector<size_t> &order, const SurvivorForks &forks,
-                                           const std::atomic<bool> &isCancelled)
+                                           const StopToken &stop)
 {
     std::vector<SurvivorLoss> losses;
     // For each survivor, the index up to which its entries are already kept or counted as lost.
@@ -237,7 +235,7 @@ std::vector<SurvivorLoss> lossesOfChoosing(size_t chosen, const std::vector<Surv
                 if (!history->changes && witness.changes && endsAtLast && witness.revision == source.revision)
                     history = &witness;
             }
-            fillLossFromLogs(loss, std::move(logs), after, isCancelled);
+            fillLossFromLogs(loss, std::move(logs), after, stop);
             if (part == Part::Kept)
                 fillLossFromHistory(loss, *history, revision);
             if (loss.requests != 0 || loss.revisions > 0)
@@ -285,8 +283,7 @@ void findMissingMembers(SurvivorComparison &comparison, const std::vector<size_t
 
 } // namespace
 
-SurvivorComparison SurvivorComparison::of(std::vector<Survivor> survivors,
-                                          const std::atomic<bool> &isCancelled)
+SurvivorComparison SurvivorComparison::of(std::vector<Survivor> survivors, const StopToken &stop)
 {
     SurvivorComparison result{.survivors = std::move(survivors)};
     std::vector<Survivor> &all = result.survivors;
@@ -317,7 +314,7 @@ SurvivorComparison SurvivorComparison::of(std::vector<Survivor> survivors,
         for (const size_t other : order) {
             if (other >= one)
                 continue;
-            const std::optional<qint64> fork = forkOfLogs(all[one], all[other], isCancelled);
+            const std::optional<qint64> fork = forkOfLogs(all[one], all[other], stop);
             forks[one][other] = forks[other][one] = fork;
             result.isSplit |= fork && *fork <= std::min(all[one].keptIndex, all[other].keptIndex);
             result.isSplit |= all[one].hasDiverged || all[other].hasDiverged ||
@@ -328,7 +325,7 @@ SurvivorComparison SurvivorComparison::of(std::vector<Survivor> survivors,
     }
     result.losses.resize(all.size());
     for (const size_t one : order) {
-        result.losses[one] = lossesOfChoosing(one, all, order, forks, isCancelled);
+        result.losses[one] = lossesOfChoosing(one, all, order, forks, stop);
         if (!result.recommended && !result.isSplit && all[one].flaw == Survivor::Flaw::None)
             result.recommended = one;
     }

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/analysis/datadir/survivor.h"
+#include "core/base/async/stoptoken.h"
 
-#include <atomic>
 #include <optional>
 #include <vector>
 
@@ -31,8 +31,7 @@ struct SurvivorComparison
 {
     /// The first survivor that has a cluster ID defines the cluster. Reads from the WALs, so it blocks.
     /// Discard the result if it was cancelled.
-    [[nodiscard]] static SurvivorComparison of(std::vector<Survivor> survivors,
-                                               const std::atomic<bool> &isCancelled);
+    [[nodiscard]] static SurvivorComparison of(std::vector<Survivor> survivors, const StopToken &stop);
 
     std::vector<Survivor> survivors = {};
     /// For each survivor: what is lost if the cluster is recovered from it. An entry that several survivors

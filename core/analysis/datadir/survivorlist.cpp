@@ -31,7 +31,7 @@ SurvivorReading readSurvivor(const QString &path, SnapshotProgress &progress)
     using enum SnapshotFault::Kind;
     const StoredFiles files = readStoredFiles(path, {.salvages = true}, progress);
     if (files.member)
-        return {.survivor = Survivor::of(*files.member, progress.isCancelled)};
+        return {.survivor = Survivor::of(*files.member, progress.stop)};
     const SnapshotFault::Kind kind = files.fault ? files.fault->kind : NotAFile;
     if (kind == NotAFile || kind == NoDatabase || kind == NotOfEtcd || kind == NoneInside)
         return {};
@@ -58,14 +58,7 @@ bool isSameSurvivor(const Survivor &one, const Survivor &other)
 SurvivorList::SurvivorList(QObject *parent)
     : QObject(parent)
     , m_progress(std::make_shared<SnapshotProgress>())
-    , m_isOutdated(std::make_shared<std::atomic<bool>>())
 {
-}
-
-SurvivorList::~SurvivorList()
-{
-    m_progress->isCancelled = true;
-    *m_isOutdated = true;
 }
 
 void SurvivorList::add(const Survivor &survivor)
@@ -97,7 +90,6 @@ void SurvivorList::queueDataDirectoryRead(const QString &path)
 
 void SurvivorList::stopReading()
 {
-    m_progress->isCancelled = true;
     m_reading.cancel();
     m_waiting.clear();
     emit changed();
@@ -113,7 +105,11 @@ void SurvivorList::readNext()
 {
     m_progress = std::make_shared<SnapshotProgress>();
     m_reading = onWorker(
-        this, [path = pathBeingRead(), progress = m_progress] { return readSurvivor(path, *progress); },
+        this,
+        [path = pathBeingRead(), progress = m_progress](const StopToken &stop) {
+            progress->stop = stop;
+            return readSurvivor(path, *progress);
+        },
         [this](const SurvivorReading &result) {
             const QString path = m_waiting.takeFirst();
             m_waiting += result.inside;
@@ -130,12 +126,9 @@ void SurvivorList::readNext()
 
 void SurvivorList::compare()
 {
-    *std::exchange(m_isOutdated, std::make_shared<std::atomic<bool>>()) = true;
     m_comparing = onWorker(
         this,
-        [survivors = m_survivors, isOutdated = m_isOutdated] {
-            return SurvivorComparison::of(survivors, *isOutdated);
-        },
+        [survivors = m_survivors](const StopToken &stop) { return SurvivorComparison::of(survivors, stop); },
         [this](SurvivorComparison comparison) {
             m_comparison = std::move(comparison);
             emit changed();

@@ -7,7 +7,6 @@
 #include <QObject>
 #include <QStringList>
 
-#include <atomic>
 #include <memory>
 #include <vector>
 
@@ -26,7 +25,6 @@ public:
     enum class Refusal { NoMember, SeveralMembers, SeveralInArchive, Unreadable };
 
     explicit SurvivorList(QObject *parent = nullptr);
-    ~SurvivorList() override;
 
     /// Adds a survivor, or replaces the one with the same path. Running members are matched by member ID.
     void add(const Survivor &survivor);
@@ -58,7 +56,6 @@ private:
     SurvivorComparison m_comparison;
     QStringList m_waiting;
     std::shared_ptr<SnapshotProgress> m_progress;
-    std::shared_ptr<std::atomic<bool>> m_isOutdated; // set to cancel the running comparison
     Call<void> m_reading;
     Call<void> m_comparing;
 };

@@ -34,8 +34,7 @@ bool hasAllEntriesAfter(const MemberFiles &files, qint64 index)
 
 } // namespace
 
-void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index,
-                 const std::atomic<bool> &isCancelled)
+void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index, const StopToken &stop)
 {
     const bool isComplete = hasAllEntriesAfter(files, index);
     files.hasV2Keys = snapped.hasKeys;
@@ -49,7 +48,7 @@ void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index,
     RaftLog::Reader reader(log);
     // The database's member list includes all applied requests. Read those only to find a missing name.
     bool readsAll = isComplete || std::ranges::any_of(cluster.members(), &QString::isEmpty, &Member::name);
-    for (qsizetype row = log.rowOf(index).value_or(0); row < log.size() && !isCancelled; ++row) {
+    for (qsizetype row = log.rowOf(index).value_or(0); row < log.size() && !stop.isStopped(); ++row) {
         const RaftLog::Entry entry = log.at(row);
         if (entry.isOverwritten || entry.index <= index)
             continue;

@@ -2,8 +2,7 @@
 #pragma once
 
 #include "core/analysis/datadir/snapfile.h"
-
-#include <atomic>
+#include "core/base/async/stoptoken.h"
 
 namespace etcdscope {
 
@@ -14,7 +13,6 @@ struct MemberFiles;
 ///
 /// The v2 store is rebuilt from `snapped`, its state at `index`, and the later WAL entries. Without a .snap
 /// file, `index` is 0. If entries are missing, the database's members are the starting point. Blocks.
-void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index,
-                 const std::atomic<bool> &isCancelled);
+void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index, const StopToken &stop);
 
 } // namespace etcdscope

@@ -262,12 +262,12 @@ LogDigest digestOfSources(const std::vector<LogSource> &sources, const LogOption
     LogDigest digest;
     LogDigester digester(options);
     QByteArrayList heads; // the start of each log; saves opening every pair of logs to find duplicates
-    const auto isCancelled = [&options] { return options.isCancelled && *options.isCancelled; };
     for (const LogSource &source : sources)
-        heads.append(sources.size() > 1 && !source.isStream && !isCancelled() ? headOfLog(source, 1'024)
-                                                                              : QByteArray());
+        heads.append(sources.size() > 1 && !source.isStream && !options.stop.isStopped()
+                         ? headOfLog(source, 1'024)
+                         : QByteArray());
     const auto isInAnother = [&](size_t one) {
-        for (size_t other = 0; other < sources.size() && !isCancelled(); ++other) {
+        for (size_t other = 0; other < sources.size() && !options.stop.isStopped(); ++other) {
             if (other == one || sources[one].isStream || sources[other].isStream ||
                 !heads[qsizetype(other)].startsWith(heads[qsizetype(one)]))
                 continue;

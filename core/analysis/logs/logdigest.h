@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/analysis/logs/logline.h"
+#include "core/base/async/stoptoken.h"
 #include "core/text/textinput.h"
 
 #include <QByteArray>
@@ -184,7 +185,7 @@ struct LogFilter
 struct LogOptions
 {
     int utcOffset = 0; ///< in seconds east of UTC, for times without a zone
-    std::shared_ptr<std::atomic<bool>> isCancelled = {};
+    StopToken stop = {};
     std::shared_ptr<std::atomic<qint64>> bytesRead = {}; ///< progress, in bytes on disk
     /// If set, slow requests outside this time range are ignored. The filter's `member` has no effect.
     std::optional<LogFilter> requestTimes = {};

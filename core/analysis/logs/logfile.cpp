@@ -25,7 +25,7 @@ constexpr qsizetype maxReversedBytes = 32 * 1024 * 1024;
 TextInput inputOfLog(const LogSource &source, const LogOptions &options)
 {
     const TextOptions text{.keepsLineEnds = true,
-                           .isCancelled = options.isCancelled,
+                           .stop = options.stop,
                            .acceptsAnyBytes = true,
                            .acceptsPipes = source.isStream};
     return source.text ? TextInput(*source.text, text) : TextInput(source.path, text);

@@ -17,11 +17,6 @@ LogSet::LogSet(QObject *parent)
 {
 }
 
-LogSet::~LogSet()
-{
-    cancel();
-}
-
 void LogSet::addFiles(const QStringList &paths)
 {
     for (const QString &path : paths) {
@@ -66,7 +61,7 @@ void LogSet::stop()
 {
     if (!isReading())
         return;
-    cancel();
+    m_reading.cancel();
     m_wanted = m_sources;
     m_wantedRepeats.clear();
     emit changed();
@@ -75,39 +70,30 @@ void LogSet::stop()
 double LogSet::progress() const
 {
     const qint64 total = isReading() ? m_totalBytes->load() : 0;
-    return total > 0 ? std::min(1.0, double(m_options.bytesRead->load()) / double(total)) : 0;
+    return total > 0 ? std::min(1.0, double(m_bytesRead->load()) / double(total)) : 0;
 }
 
 void LogSet::read()
 {
-    cancel();
+    m_reading.cancel();
     if (m_wanted.empty())
         return finish(nullptr);
-    m_options = {.isCancelled = std::make_shared<std::atomic<bool>>(),
-                 .bytesRead = std::make_shared<std::atomic<qint64>>()};
+    m_bytesRead = std::make_shared<std::atomic<qint64>>();
     m_totalBytes = std::make_shared<std::atomic<qint64>>();
     m_reading = onWorker(
         this,
-        [sources = m_wanted, options = m_options, total = m_totalBytes] {
+        [sources = m_wanted, bytesRead = m_bytesRead, total = m_totalBytes](const StopToken &stop) {
             for (const LogSource &source : sources)
                 *total += sizeOfLog(source);
-            return std::make_shared<const LogDigest>(digestOfSources(sources, options));
+            return std::make_shared<const LogDigest>(
+                digestOfSources(sources, {.stop = stop, .bytesRead = bytesRead}));
         },
         [this](const std::shared_ptr<const LogDigest> &digest) { finish(digest); });
     emit changed();
 }
 
-void LogSet::cancel()
-{
-    if (isReading())
-        *m_options.isCancelled = true;
-    m_options = {};
-    m_reading.cancel();
-}
-
 void LogSet::finish(const std::shared_ptr<const LogDigest> &digest)
 {
-    m_options = {};
     m_digest = digest;
     m_sources.clear();
     m_copies.clear();

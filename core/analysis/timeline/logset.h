@@ -7,6 +7,7 @@
 #include <QObject>
 #include <QStringList>
 
+#include <atomic>
 #include <memory>
 #include <vector>
 
@@ -21,7 +22,6 @@ class LogSet final : public QObject
 
 public:
     explicit LogSet(QObject *parent = nullptr);
-    ~LogSet() override;
 
     /// A file that is already in the set is read again, and is not added twice.
     void addFiles(const QStringList &paths);
@@ -33,7 +33,7 @@ public:
     /// Cancels the reading, and undoes the additions, removals and updates that it was reading.
     void stop();
 
-    [[nodiscard]] bool isReading() const { return m_options.isCancelled != nullptr; }
+    [[nodiscard]] bool isReading() const { return m_reading.isActive(); }
     /// The progress of the reading, from 0 to 1. Poll it: no signal announces a change.
     [[nodiscard]] double progress() const;
     /// The result of the last completed reading. Null before that, and when the set is empty.
@@ -50,7 +50,6 @@ signals:
 
 private:
     void read();
-    void cancel();
     void finish(const std::shared_ptr<const LogDigest> &digest);
 
     std::vector<LogSource> m_sources;
@@ -59,7 +58,7 @@ private:
     QStringList m_copies;
     QStringList m_repeats;
     QStringList m_wantedRepeats; // becomes m_repeats when the reading finishes
-    LogOptions m_options;
+    std::shared_ptr<std::atomic<qint64>> m_bytesRead;
     std::shared_ptr<std::atomic<qint64>> m_totalBytes;
     Call<void> m_reading;
 };

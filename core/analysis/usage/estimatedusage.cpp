@@ -18,7 +18,6 @@
 #include <QString>
 
 #include <algorithm>
-#include <atomic>
 #include <cstddef>
 #include <deque>
 #include <utility>
@@ -42,7 +41,6 @@ public:
     {
         startAttempt();
     }
-    ~EstimatedUsage() override { *m_isCancelled = true; }
     Q_DISABLE_COPY_MOVE(EstimatedUsage)
 
     void stop() override
@@ -63,7 +61,7 @@ private:
 
     void cancelWork()
     {
-        *m_isCancelled = true;
+        m_stopSource.stop();
         m_stepCall.cancel();
         m_counting.cancel();
         if (m_scan)
@@ -113,9 +111,9 @@ private:
     {
         if (m_span.oldest > std::max<qint64>(m_choice.assumedOldest, 1))
             m_choice.deleted.clear();
-        m_isCancelled = std::make_shared<std::atomic<bool>>(false);
-        m_estimate =
-            std::make_shared<HistoryEstimate>(m_choice, m_span, m_keys.index().separator(), m_isCancelled);
+        m_stopSource.restart();
+        m_estimate = std::make_shared<HistoryEstimate>(m_choice, m_span, m_keys.index().separator(),
+                                                       m_stopSource.token());
         m_keysExpected = m_keys.feed().totalKeys();
         m_heldBytes = 0;
         m_isScanned = false;
@@ -290,7 +288,7 @@ private:
     KeySpace &m_keys;
     EstimateChoice m_choice;
     HistorySpan m_span;
-    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+    StopSource m_stopSource; // of m_estimate, which many worker calls use
     std::shared_ptr<HistoryEstimate> m_estimate;
     std::unique_ptr<RangeScan> m_scan;
     std::deque<Batch> m_unversioned;

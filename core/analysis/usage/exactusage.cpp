@@ -4,7 +4,7 @@
 #include "core/analysis/usage/fileusage.h"
 #include "core/analysis/usage/usagecollector.h"
 #include "core/analysis/usage/usagereport.h"
-#include "core/base/async/background.h"
+#include "core/base/async/onworker.h"
 #include "core/client/snapshot/checkedsnapshot.h"
 #include "core/client/snapshot/scratchfile.h"
 #include "core/client/snapshot/snapshotcontents.h"
@@ -14,7 +14,6 @@
 #include <QDateTime>
 #include <QObject>
 
-#include <atomic>
 #include <optional>
 #include <utility>
 
@@ -33,8 +32,9 @@ struct ExactUsage::Work
         return !fault;
     }
 
-    void measure()
+    void measure(const StopToken &stop)
     {
+        opening.stop = measuring.stop = stop;
         if (scratch) {
             const std::shared_ptr<SnapshotContents> received = SnapshotContents::create();
             received->facts.modified = askedAt;
@@ -46,7 +46,7 @@ struct ExactUsage::Work
         }
         report = std::make_shared<UsageReport>();
         report->memberId = choice.memberId;
-        UsageCollector collector(choice.request, choice.separator, choice.rules, isCancelled);
+        UsageCollector collector(choice.request, choice.separator, choice.rules, stop);
         fault = measureFile(*contents, collector, *report, measuring);
         report->isDamaged = contents->facts.completeness() != Completeness::Complete;
     }
@@ -59,7 +59,6 @@ struct ExactUsage::Work
     std::optional<SnapshotFault> fault;
     SnapshotProgress opening;
     SnapshotProgress measuring;
-    std::shared_ptr<std::atomic<bool>> isCancelled = std::make_shared<std::atomic<bool>>(false);
 };
 
 ExactUsage::ExactUsage(std::shared_ptr<const SnapshotContents> contents, Choice choice)
@@ -111,15 +110,13 @@ void ExactUsage::measureReceivedOrFail(SnapshotReceiver::Outcome outcome)
 
 void ExactUsage::measure()
 {
-    inBackground(
+    m_measuring = onWorker(
         this,
-        [shared = m_work] {
-            shared->measure();
+        [shared = m_work](const StopToken &stop) {
+            shared->measure(stop);
             return shared->fault;
         },
         [this](const std::optional<SnapshotFault> &fault) {
-            if (!isActive())
-                return;
             m_fault = fault;
             if (!fault) {
                 m_report = m_work->report;
@@ -133,8 +130,8 @@ void ExactUsage::cancel()
 {
     if (m_receiver)
         m_receiver->stop();
-    if (const std::shared_ptr<Work> ended = std::exchange(m_work, {}))
-        ended->opening.isCancelled = ended->measuring.isCancelled = *ended->isCancelled = true;
+    m_measuring.cancel();
+    m_work.reset();
 }
 
 void ExactUsage::end(State state)

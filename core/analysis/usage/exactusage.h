@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/analysis/usage/usagesurvey.h"
+#include "core/base/async/call.h"
 #include "core/store/snapshotreceiver.h"
 #include "core/values/preferences/formatrules.h"
 
@@ -67,6 +68,7 @@ private:
     std::shared_ptr<Work> m_work; // null once the survey has ended
     std::unique_ptr<SnapshotReceiver> m_receiver;
     std::shared_ptr<const SnapshotContents> m_contents;
+    Call<void> m_measuring;
 };
 
 } // namespace etcdscope

@@ -72,7 +72,7 @@ public:
                 figures.currentBytes = version.valueSize;
                 figures.keys = 1;
             }
-            if (progress.isCancelled)
+            if (progress.stop.isStopped())
                 return SnapshotFault{SnapshotFault::Kind::Cancelled};
             const bool showsFormerPut = version.isDelete() && figures.oldRevisions > 0;
             if (!add(collector, showsFormerPut ? newestPut : version, std::exchange(figures, {})))

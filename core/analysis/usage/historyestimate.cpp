@@ -92,15 +92,15 @@ struct Shrinking
 } // namespace
 
 HistoryEstimate::HistoryEstimate(const EstimateChoice &choice, HistorySpan span, char separator,
-                                 std::shared_ptr<std::atomic<bool>> isCancelled)
+                                 StopToken stop)
     : m_span(span)
     , m_ranges(choice.ranges)
     , m_isPartial(!choice.ranges.covers(KeyRange::all()))
     , m_member(choice.member.value_or(MemberStatus()))
     , m_usedBytes(m_member.databaseInUse > 0 ? std::min(m_member.databaseInUse, m_member.databaseSize)
                                              : m_member.databaseSize)
-    , m_isCancelled(std::move(isCancelled))
-    , m_collector(choice.request, separator, choice.rules, m_isCancelled)
+    , m_stop(std::move(stop))
+    , m_collector(choice.request, separator, choice.rules, m_stop)
     , m_survivors(span)
 {
     for (const WriteRates::Deleted &seen : choice.deleted) {
@@ -122,7 +122,7 @@ void HistoryEstimate::add(const VersionedBatch &batch)
 {
     const EntryBatch &entries = batch.entries;
     m_survivors.add(entries);
-    for (qsizetype i = 0; i < entries.size() && !*m_isCancelled; ++i) {
+    for (qsizetype i = 0; i < entries.size() && !m_stop.isStopped(); ++i) {
         const EntryBatch::Item &item = entries.at(i);
         const PastVersion past = firstKeptVersion(
             item, batch.oldest.empty() ? PastVersion() : batch.oldest[size_t(i)], m_span.oldest);

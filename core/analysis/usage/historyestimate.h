@@ -5,10 +5,10 @@
 #include "core/analysis/usage/estimatedusage.h"
 #include "core/analysis/usage/pastversions.h"
 #include "core/analysis/usage/usagecollector.h"
+#include "core/base/async/stoptoken.h"
 #include "core/history/revisions/historyspan.h"
 
 #include <array>
-#include <atomic>
 #include <memory>
 #include <span>
 #include <vector>
@@ -30,8 +30,7 @@ public:
         double weight = 0;
     };
 
-    HistoryEstimate(const EstimateChoice &choice, HistorySpan span, char separator,
-                    std::shared_ptr<std::atomic<bool>> isCancelled);
+    HistoryEstimate(const EstimateChoice &choice, HistorySpan span, char separator, StopToken stop);
 
     void add(const VersionedBatch &batch);
     /// After the last add(), the caller may replace HotKey::past.
@@ -69,7 +68,7 @@ private:
     bool m_isNamespaced = false;
     const MemberStatus m_member;
     const qint64 m_usedBytes; // the DB size in use; 0 = not known
-    const std::shared_ptr<std::atomic<bool>> m_isCancelled;
+    const StopToken m_stop;
     std::vector<DeletedFolder> m_watched;
     UsageCollector m_collector;
     SurvivorCounts m_survivors;

@@ -112,13 +112,12 @@ class UsageCollector::Private
 public:
     using Kind = UsageGrouping::Kind;
 
-    Private(UsageRequest given, char givenSeparator, FormatRules rules,
-            std::shared_ptr<std::atomic<bool>> isCancelled)
+    Private(UsageRequest given, char givenSeparator, FormatRules rules, StopToken stop)
         : request(std::move(given))
         , separator(givenSeparator)
         , query(request.filter)
         , isFiltered(query.kind() != Query::Kind::Empty)
-        , matcher(query, std::move(rules), std::move(isCancelled))
+        , matcher(query, std::move(rules), std::move(stop))
         , whole(separator)
     {
         const UsageGrouping &grouping = request.grouping;
@@ -199,9 +198,8 @@ public:
     bool hasManagers = false;
 };
 
-UsageCollector::UsageCollector(UsageRequest request, char separator, FormatRules rules,
-                               std::shared_ptr<std::atomic<bool>> isCancelled)
-    : d(std::make_unique<Private>(std::move(request), separator, std::move(rules), std::move(isCancelled)))
+UsageCollector::UsageCollector(UsageRequest request, char separator, FormatRules rules, StopToken stop)
+    : d(std::make_unique<Private>(std::move(request), separator, std::move(rules), std::move(stop)))
 {
 }
 

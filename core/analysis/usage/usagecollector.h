@@ -2,10 +2,10 @@
 #pragma once
 
 #include "core/analysis/usage/usagereport.h"
+#include "core/base/async/stoptoken.h"
 #include "core/keys/query/querymatcher.h"
 #include "core/values/preferences/formatrules.h"
 
-#include <atomic>
 #include <memory>
 #include <optional>
 
@@ -20,9 +20,8 @@ class UsageCollector final
     Q_DISABLE_COPY_MOVE(UsageCollector)
 
 public:
-    /// Once `isCancelled` is true, a call ends soon, and the result is useless.
-    UsageCollector(UsageRequest request, char separator, FormatRules rules,
-                   std::shared_ptr<std::atomic<bool>> isCancelled = {});
+    /// Once `stop` is set, a call ends soon, and the result is useless.
+    UsageCollector(UsageRequest request, char separator, FormatRules rules, StopToken stop = {});
     ~UsageCollector();
 
     /// Whether add() needs this key's value. Without a filter or grouping, it needs only a few samples.

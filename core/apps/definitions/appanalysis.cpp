@@ -34,11 +34,11 @@ bool isSimilarName(const QByteArray &typed, const QByteArray &known)
 class Analyzer final
 {
 public:
-    Analyzer(AppAnalysis &analysis, const FormatRules &rules, const std::atomic<bool> *isCancelled)
+    Analyzer(AppAnalysis &analysis, const FormatRules &rules, const StopToken &stop)
         : m_analysis(analysis)
         , m_definition(*analysis.installation.definition)
         , m_rules(rules)
-        , m_isCancelled(isCancelled)
+        , m_stop(stop)
     {
     }
 
@@ -64,7 +64,7 @@ private:
 
     template<class Visit> void forEachObject(Visit visit)
     {
-        for (size_t i = 0; i < m_analysis.objects.size() && !(m_isCancelled && *m_isCancelled); ++i)
+        for (size_t i = 0; i < m_analysis.objects.size() && !m_stop.isStopped(); ++i)
             visit(m_analysis.objects[i]);
     }
 
@@ -212,7 +212,7 @@ private:
     AppAnalysis &m_analysis;
     const AppDefinition &m_definition;
     const FormatRules &m_rules;
-    const std::atomic<bool> *m_isCancelled;
+    const StopToken &m_stop;
     std::map<const AppObjectType *, Names> m_names;
     std::map<const AppObjectType *, std::deque<QueryMatcher>> m_matchers;
     int m_suggestions = 0;
@@ -235,11 +235,11 @@ const Entry *AppKeys::find(const QByteArray &key) const
 }
 
 SharedAnalysis AppAnalysis::of(AppInstallation installation, AppKeys keys, const FormatRules &rules,
-                               const std::atomic<bool> *isCancelled)
+                               const StopToken &stop)
 {
     const auto analysis = freedOnWorker(new AppAnalysis{std::move(installation), std::move(keys)},
                                         [](const AppAnalysis &old) { return old.keys.entries.size() > 500; });
-    Analyzer(*analysis, rules, isCancelled).run();
+    Analyzer(*analysis, rules, stop).run();
     return analysis;
 }
 

@@ -2,12 +2,12 @@
 #pragma once
 
 #include "core/apps/definitions/appdefinition.h"
+#include "core/base/async/stoptoken.h"
 #include "core/store/entry.h"
 #include "core/store/keyranges.h"
 #include "core/values/preferences/formatrules.h"
 #include "core/values/validation/problem.h"
 
-#include <atomic>
 #include <span>
 
 namespace etcdscope {
@@ -79,10 +79,9 @@ struct AppAnalysis
     std::vector<AppProblem> folderProblems = {};
 
     /// Builds the analysis in about 5 microseconds per key; call it on a worker. A large result is also freed
-    /// on a worker. If `isCancelled` becomes true, the result is incomplete.
+    /// on a worker. If `stop` is set, the result is incomplete.
     [[nodiscard]] static std::shared_ptr<const AppAnalysis>
-    of(AppInstallation installation, AppKeys keys, const FormatRules &rules,
-       const std::atomic<bool> *isCancelled = nullptr);
+    of(AppInstallation installation, AppKeys keys, const FormatRules &rules, const StopToken &stop = {});
 
     /// Returns the object that contains the key or folder `key`; null if there is none.
     [[nodiscard]] const AppObject *objectOf(const QByteArray &key) const;

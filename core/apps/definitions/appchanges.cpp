@@ -220,7 +220,7 @@ bool touches(const AppChanges &changes, const QByteArray &prefix)
 }
 
 SharedAnalysis withChanges(const AppAnalysis &before, const AppChanges &changes, const FormatRules &rules,
-                           const std::atomic<bool> *isCancelled)
+                           const StopToken &stop)
 {
     const ChangedEntries written = writtenBelow(before, changes);
     AppKeys keys{.unread = before.keys.unread.minus(changes.removed)};
@@ -234,13 +234,13 @@ SharedAnalysis withChanges(const AppAnalysis &before, const AppChanges &changes,
     }
     for (; next != written.end(); ++next)
         keys.entries.push_back(next->second);
-    return AppAnalysis::of(before.installation, std::move(keys), rules, isCancelled);
+    return AppAnalysis::of(before.installation, std::move(keys), rules, stop);
 }
 
 AppProblems problemsOfChanges(const AppAnalysis &before, const AppChanges &changes, const FormatRules &rules,
-                              const std::atomic<bool> *isCancelled)
+                              const StopToken &stop)
 {
-    const SharedAnalysis after = withChanges(before, changes, rules, isCancelled);
+    const SharedAnalysis after = withChanges(before, changes, rules, stop);
     AppProblems problems =
         ChangeJudge(before, *after, rules).findProblemsOfChanges(writtenBelow(before, changes));
     // If the changes delete keys that were not read, report "not checked": one may even be a leader key.

@@ -80,7 +80,6 @@ AppReader::AppReader(KeySpace &keys, AppInstallation installation)
 
 AppReader::~AppReader()
 {
-    *m_isCancelled = true;
     for (const Waiter &waiter : m_waiters) {
         QMetaObject::invokeMethod(
             &m_keys, [promise = waiter.promise, last = m_stored] { promise.finish(last); },
@@ -121,18 +120,16 @@ void AppReader::startAnalysis()
     QElapsedTimer clock;
     clock.start();
     auto work = [former = m_stored, read = std::exchange(m_read, {}), staged = m_keys.stage().changes(),
-                 rules = m_keys.preferences().rules(), isComplete = m_reader.isComplete(),
-                 isCancelled = m_isCancelled, whole, denied] {
+                 rules = m_keys.preferences().rules(), isComplete = m_reader.isComplete(), whole,
+                 denied](const StopToken &stop) {
         AppKeys keys{withRanges(former->keys.entries, read), denied};
         if (!isComplete)
             keys.unread = denied.with(
                 keys.entries.empty() ? whole : whole.startingAt(successorOf(keys.entries.back().key)));
-        const SharedAnalysis stored =
-            AppAnalysis::of(former->installation, std::move(keys), rules, isCancelled.get());
+        const SharedAnalysis stored = AppAnalysis::of(former->installation, std::move(keys), rules, stop);
         const AppChanges changes = changesBelow(staged, whole.begin);
-        return std::pair(stored, touches(changes, whole.begin)
-                                     ? withChanges(*stored, changes, rules, isCancelled.get())
-                                     : stored);
+        return std::pair(stored,
+                         touches(changes, whole.begin) ? withChanges(*stored, changes, rules, stop) : stored);
     };
     m_analyzing = onWorker(this, std::move(work),
                            [this, clock, isLoading](const std::pair<SharedAnalysis, SharedAnalysis> &made) {

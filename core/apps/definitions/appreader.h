@@ -63,7 +63,6 @@ private:
     SharedAnalysis m_stored;
     SharedAnalysis m_staged;
     std::vector<Waiter> m_waiters;
-    const std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     Call<void> m_analyzing;
     QTimer m_update;
     QTimer m_waiting;

@@ -380,21 +380,16 @@ Call<AppProblems> Apps::checkAgainstAppRules(AppChanges changes)
         return gathered(calls, this);
     };
     const auto judge = [this, shared](const Result<Analyses> &analyses) {
-        // `guard` sets isCancelled when the callback below is destroyed. So cancelling stops the worker.
-        const auto isCancelled = std::make_shared<std::atomic<bool>>(false);
-        const std::shared_ptr<void> guard(nullptr, [isCancelled](void *) { *isCancelled = true; });
-        const auto work = [shared, isCancelled, all = *analyses, rules = m_keys.preferences().rules()] {
+        const auto work = [shared, all = *analyses,
+                           rules = m_keys.preferences().rules()](const StopToken &stop) {
             AppProblems problems;
             for (const SharedAnalysis &analysis : all) {
-                for (const auto &[key, found] :
-                     problemsOfChanges(*analysis, *shared, rules, isCancelled.get()))
+                for (const auto &[key, found] : problemsOfChanges(*analysis, *shared, rules, stop))
                     problems[key] += found;
             }
             return problems;
         };
-        return onWorker<AppProblems>(this, work).transform([guard](Result<AppProblems> problems) {
-            return problems;
-        });
+        return onWorker<AppProblems>(this, work);
     };
     return chained<AppProblems>(
         chained<Analyses>(chained<QList<AppInstallation>>(verifyCandidates(candidates), this, analyze), this,

@@ -38,10 +38,10 @@ FormatRules rulesOfFilter(const Query &filter, const AppAnalysis &analysis)
 class AppTableBuilder final
 {
 public:
-    AppTableBuilder(AppTable &table, const std::shared_ptr<std::atomic<bool>> &isCancelled)
+    AppTableBuilder(AppTable &table, const StopToken &stop)
         : m_table(table)
         , m_source(table.source)
-        , m_filter(m_source.filter, rulesOfFilter(m_source.filter, *m_source.analysis), isCancelled)
+        , m_filter(m_source.filter, rulesOfFilter(m_source.filter, *m_source.analysis), stop)
         , m_searched(m_source.filter.text().pattern.text.trimmed())
         , m_text(KeyPattern{m_searched, m_source.filter.text().pattern.kind,
                             m_source.filter.text().pattern.matchCase})
@@ -254,7 +254,7 @@ private:
 
 } // namespace
 
-SharedAppTable AppTable::of(const Source &source, const std::shared_ptr<std::atomic<bool>> &isCancelled)
+SharedAppTable AppTable::of(const Source &source, const StopToken &stop)
 {
     const auto table =
         freedOnWorker(new AppTable{source}, [](const AppTable &old) { return old.rows.size() >= 1'000; });
@@ -262,8 +262,8 @@ SharedAppTable AppTable::of(const Source &source, const std::shared_ptr<std::ato
         table->report.rows.append({{}, one.problem});
     table->problems = table->report.rows.size();
     table->isChecked = source.analysis->hasChecked(source.folder);
-    AppTableBuilder builder(*table, isCancelled);
-    for (size_t i = 0; i < source.analysis->objects.size() && !*isCancelled; ++i)
+    AppTableBuilder builder(*table, stop);
+    for (size_t i = 0; i < source.analysis->objects.size() && !stop.isStopped(); ++i)
         builder.add(source.analysis->objects[i]);
     if (source.sortedColumn >= 0)
         builder.sort();

@@ -3,6 +3,7 @@
 
 #include "core/apps/definitions/appanalysis.h"
 #include "core/apps/tables/tablecontents.h"
+#include "core/base/async/stoptoken.h"
 
 namespace etcdscope {
 
@@ -55,9 +56,8 @@ struct AppTable
     qint64 stagedKeys = 0;
     bool isChecked = false; ///< see AppAnalysis::hasChecked()
 
-    /// Call it on a worker. The result is useless once `isCancelled` is true.
-    [[nodiscard]] static std::shared_ptr<const AppTable>
-    of(const Source &source, const std::shared_ptr<std::atomic<bool>> &isCancelled);
+    /// Call it on a worker. The result is useless once `stop` is set.
+    [[nodiscard]] static std::shared_ptr<const AppTable> of(const Source &source, const StopToken &stop);
 
     /// The key as it is in etcd, as the base of an edit. A new key that is only staged has no revision.
     [[nodiscard]] Entry storedEntry(const QByteArray &key) const;

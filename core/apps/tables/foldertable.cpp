@@ -3,6 +3,7 @@
 
 #include "core/apps/tables/slots.h"
 #include "core/base/async/background.h"
+#include "core/base/async/onworker.h"
 #include "core/edit/writes/keyspace.h"
 #include "core/values/preferences/preferences.h"
 
@@ -41,16 +42,12 @@ FolderTable::FolderTable(KeySpace &keys)
     connect(&keys.preferences(), &Preferences::changed, this, &FolderTable::schedule);
 }
 
-FolderTable::~FolderTable()
-{
-    if (m_isCancelled)
-        *m_isCancelled = true;
-}
+FolderTable::~FolderTable() = default;
 
 void FolderTable::open(const TableScope &scope)
 {
-    if (m_isCancelled)
-        *std::exchange(m_isCancelled, nullptr) = true;
+    m_stopSource.stop();
+    m_work.cancel();
     m_read.clear();
     m_query = {};
     m_patience.stop();
@@ -107,10 +104,10 @@ void FolderTable::retry()
 void FolderTable::setPaused(bool paused)
 {
     m_isPaused = paused;
-    if (paused && m_isCancelled)
-        *m_isCancelled = true;
-    if (paused)
+    if (paused) {
+        m_stopSource.stop();
         m_patience.stop();
+    }
     if (m_reader)
         m_reader->setPaused(paused || m_isStopped);
     if (m_isStale)
@@ -123,8 +120,7 @@ void FolderTable::setQuery(const TableQuery &query)
     schedule();
     if (!isOtherFilter)
         return;
-    if (m_isCancelled)
-        *m_isCancelled = true;
+    m_stopSource.stop();
     endStop();
     if (query.filter.isEmpty())
         m_patience.stop();
@@ -147,8 +143,7 @@ bool FolderTable::stopFilter()
         return false;
     m_isStopped = m_isSlow = true;
     m_patience.stop();
-    if (m_isCancelled)
-        *m_isCancelled = true;
+    m_stopSource.stop();
     setPaused(m_isPaused);
     emit changed();
     return true;
@@ -220,27 +215,23 @@ void FolderTable::schedule()
 
 void FolderTable::update()
 {
-    if (m_isCancelled || m_isPaused || m_isStopped || !m_reader)
+    if (m_work.isActive() || m_isPaused || m_isStopped || !m_reader)
         return;
     // The updates of a large table that changes all the time must not keep the line flickering.
     if (!m_query.filter.isEmpty() && !m_isSlow && !m_patience.isActive())
         m_patience.start(hasFormerFilter() ? 300 : 1'000);
     m_isStale = false;
-    m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+    m_stopSource.restart();
     const auto news = std::make_shared<TableContents::Update>(
         TableContents::Update{std::exchange(m_read, {}), m_keys.stage().changes(), choices(), m_query,
                               m_keys.index().separator(), m_expiries.expiries()});
-    inBackground(
+    m_work = onWorker(
         this,
-        [before = m_contents, news, isCancelled = m_isCancelled] {
-            return shareContents(before->updated(*news, isCancelled));
+        [before = m_contents, news, stop = m_stopSource.token()] {
+            return shareContents(before->updated(*news, stop));
         },
-        [this, news, isCancelled = m_isCancelled,
-         wasReading = m_reader->isReading()](const SharedContents &contents) {
-            if (isCancelled != m_isCancelled)
-                return;
-            m_isCancelled.reset();
-            if (*isCancelled || m_isPaused) {
+        [this, news, wasReading = m_reader->isReading()](const SharedContents &contents) {
+            if (m_stopSource.isStopped() || m_isPaused) {
                 m_read.insert(m_read.begin(), std::move_iterator(news->read.begin()),
                               std::move_iterator(news->read.end()));
                 return schedule();

@@ -2,12 +2,13 @@
 #pragma once
 
 #include "core/apps/tables/tablecontents.h"
+#include "core/base/async/call.h"
+#include "core/base/async/stoptoken.h"
 
 #include <QList>
 #include <QObject>
 #include <QTimer>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -88,8 +89,9 @@ private:
     FolderReader::Limit m_limit;
     SharedContents m_contents;
     TableQuery m_query;
-    std::vector<RangeContents> m_read;                // not yet in m_contents
-    std::shared_ptr<std::atomic<bool>> m_isCancelled; // of the worker; null = none runs
+    std::vector<RangeContents> m_read; // not yet in m_contents
+    StopSource m_stopSource;           // a stopped update still answers, to give its keys back to m_read
+    Call<void> m_work;
     QTimer m_update;
     QTimer m_patience; // until a filter is slow
     bool m_isSlow = false;

@@ -251,7 +251,7 @@ void addStagedKeys(Rows &rows, const TableScope &scope, const TableContents::Upd
     std::ranges::inplace_merge(rows, rows.begin() + known, {}, keyOfRow);
 }
 
-void proposeLayout(TableContents &table, const StagedChanges &staged, const std::atomic<bool> &isCancelled)
+void proposeLayout(TableContents &table, const StagedChanges &staged, const StopToken &stop)
 {
     constexpr qsizetype sampleBytes = 2 * 1024 * 1024;
     std::vector<Entry> samples;
@@ -266,9 +266,9 @@ void proposeLayout(TableContents &table, const StagedChanges &staged, const std:
         bytes += sample.value.size();
         table.isSettled = samples.size() >= TableLayout::sampleSize || bytes > sampleBytes;
     }
-    table.layout = TableLayout::propose(table.layout.scope, table.choices, samples, isCancelled);
+    table.layout = TableLayout::propose(table.layout.scope, table.choices, samples, stop);
     table.catalog = {};
-    for (size_t i = 0; i < samples.size() && !isCancelled; ++i)
+    for (size_t i = 0; i < samples.size() && !stop.isStopped(); ++i)
         addMaskedValue(table.catalog, table.layout.decode(samples[i].key, samples[i].value));
     addSubfolderColumns(table, !samples.empty());
 }
@@ -350,8 +350,7 @@ QString shownCellText(const TableCell &cell, const QByteArray &key, const FieldP
     return cell.isString ? visibleString(text) : markedText(text);
 }
 
-TableContents TableContents::updated(const Update &update,
-                                     const std::shared_ptr<std::atomic<bool>> &isCancelled) const
+TableContents TableContents::updated(const Update &update, const StopToken &stop) const
 {
     TableContents next{.layout = layout,
                        .choices = update.choices,
@@ -365,7 +364,7 @@ TableContents TableContents::updated(const Update &update,
                   [](const SharedRow &row) { return !row->isFolder() && row->entry.modRevision == 0; });
     addStagedKeys(next.rows, layout.scope, update);
     if (!isSettled || next.choices != choices || next.rows.empty())
-        proposeLayout(next, update.staged, *isCancelled);
+        proposeLayout(next, update.staged, stop);
 
     const Query filter = queryOfTable(next.query.filter, next.layout);
     const bool isAllNew = next.layout != layout || filter.text() != outcome.query.text();
@@ -379,8 +378,8 @@ TableContents TableContents::updated(const Update &update,
                (!expiries || !next.expiries ||
                 expiries->secondsLeft(entry) != next.expiries->secondsLeft(entry));
     };
-    FilterMatcher matcher(filter, next.layout.rules, isCancelled);
-    for (size_t i = 0; i < next.rows.size() && !*isCancelled; ++i) {
+    FilterMatcher matcher(filter, next.layout.rules, stop);
+    for (size_t i = 0; i < next.rows.size() && !stop.isStopped(); ++i) {
         SharedRow &row = next.rows[i];
         const SharedChange staged = changeOf(update.staged, row->entry.key);
         if (isAllNew || staged != row->staged || (row->cells.empty() && !row->problem) || hasAged(row->entry))
@@ -397,7 +396,7 @@ TableContents TableContents::updated(const Update &update,
     }
     next.outcome.mergeTallyWithoutCounts(matcher.takeTally());
     const auto reading = next.outcome.showsText() ? &FilterVerdict::byText : &FilterVerdict::byQuery;
-    for (size_t i = 0; i < next.rows.size() && !*isCancelled; ++i) {
+    for (size_t i = 0; i < next.rows.size() && !stop.isStopped(); ++i) {
         if (next.rows[i]->verdict.*reading == QueryVerdict::Yes)
             next.shown.push_back(int(i));
     }

@@ -3,10 +3,10 @@
 
 #include "core/apps/tables/tableexpiries.h"
 #include "core/apps/tables/tablelayout.h"
+#include "core/base/async/stoptoken.h"
 #include "core/edit/writes/stage/stagedchange.h"
 #include "core/keys/query/filtermatcher.h"
 
-#include <atomic>
 #include <memory>
 #include <optional>
 #include <string>
@@ -116,9 +116,8 @@ struct TableContents
     qint64 stagedRows = 0;
 
     /// Decodes only the rows that have changed, unless layout or filter have. The result is useless once
-    /// `isCancelled` is true.
-    [[nodiscard]] TableContents updated(const Update &update,
-                                        const std::shared_ptr<std::atomic<bool>> &isCancelled) const;
+    /// `stop` is set.
+    [[nodiscard]] TableContents updated(const Update &update, const StopToken &stop) const;
     /// The index in `shown`; -1 if the key is not shown.
     [[nodiscard]] int placeOf(const QByteArray &key) const;
 };

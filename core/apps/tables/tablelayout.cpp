@@ -49,12 +49,11 @@ Encoding proposeScalar(const std::vector<DecodedValue> &values)
     return {};
 }
 
-Encoding proposeEncoding(const TableLayout &layout, const std::vector<Entry> &samples,
-                         const std::atomic<bool> &isCancelled)
+Encoding proposeEncoding(const TableLayout &layout, const std::vector<Entry> &samples, const StopToken &stop)
 {
     std::vector<DecodedValue> values;
     for (const Entry &sample : samples) {
-        if (!sample.value.isEmpty() && !isCancelled) {
+        if (!sample.value.isEmpty() && !stop.isStopped()) {
             values.push_back(layout.decode(sample.key, sample.value));
             values.back().datum = {};
         }
@@ -94,13 +93,13 @@ QList<FieldPath> columnsOfValue(const DecodedValue &value)
 } // namespace
 
 TableLayout TableLayout::propose(const TableScope &scope, const TableChoices &choices,
-                                 const std::vector<Entry> &samples, const std::atomic<bool> &isCancelled)
+                                 const std::vector<Entry> &samples, const StopToken &stop)
 {
     TableLayout layout{scope};
     layout.rules.setEncryptionKeys(choices.rules.encryptionKeys());
     layout.encoding = choices.rules.ruleOf(scope.prefix).encoding.withoutKeys();
     if (layout.encoding.isAutomatic())
-        layout.encoding = proposeEncoding(layout, samples, isCancelled).withoutKeys();
+        layout.encoding = proposeEncoding(layout, samples, stop).withoutKeys();
     layout.rules = choices.rules;
     QByteArrayList names;
     QHash<FieldPath, size_t> counts;
@@ -108,7 +107,7 @@ TableLayout TableLayout::propose(const TableScope &scope, const TableChoices &ch
     size_t configFiles = 0;                    // plain text with fields
     std::optional<QList<FieldPath>> ofKubectl; // if all records have the same
     for (const Entry &sample : samples) {
-        if (isCancelled)
+        if (stop.isStopped())
             return layout;
         names += sample.key.mid(scope.prefix.size());
         const DecodedValue value = layout.decode(sample.key, sample.value);

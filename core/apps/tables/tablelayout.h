@@ -3,12 +3,12 @@
 
 #include "core/apps/tables/folderreader.h"
 #include "core/apps/tables/keytype.h"
+#include "core/base/async/stoptoken.h"
 #include "core/values/content/fields.h"
 #include "core/values/preferences/formatrules.h"
 
 #include <QList>
 
-#include <atomic>
 #include <optional>
 #include <vector>
 
@@ -47,10 +47,9 @@ struct TableLayout
     QList<FieldPath> offered = {};           ///< all fields of the samples
 
     /// Proposes what was not chosen from some entries. Call it on a worker. The result is useless once
-    /// `isCancelled` is true.
+    /// `stop` is set.
     [[nodiscard]] static TableLayout propose(const TableScope &scope, const TableChoices &choices,
-                                             const std::vector<Entry> &samples,
-                                             const std::atomic<bool> &isCancelled);
+                                             const std::vector<Entry> &samples, const StopToken &stop);
 
     [[nodiscard]] Encoding encodingOf(const QByteArray &key) const;
     /// Decodes with lower limits than for a single value, because a table has many.

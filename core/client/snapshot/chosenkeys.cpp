@@ -65,13 +65,13 @@ bool SnapshotContents::keepChosenKeys(SnapshotProgress &progress)
 
     const std::vector<bool> &isKept = loss.shown == Certain ? kinds.isOfCertain : kinds.isOfUncertain;
     if (loss.shown == Both || std::find(isKept.begin(), isKept.end(), false) == isKept.end())
-        return !progress.isCancelled;
+        return !progress.stop.isStopped();
     const VersionLog all = takeLog();
-    for (VersionNumber number = 0; number < all.size() && !progress.isCancelled; ++number) {
+    for (VersionNumber number = 0; number < all.size() && !progress.stop.isStopped(); ++number) {
         if (isKept[number])
             append(all.at(number));
     }
-    return order.build(progress.isCancelled);
+    return order.build(progress.stop);
 }
 
 } // namespace etcdscope

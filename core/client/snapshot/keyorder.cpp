@@ -109,10 +109,10 @@ void split(const VersionLog &log, Group group, std::vector<Sortable> &spare, std
     }
 }
 
-void sortGroups(const VersionLog &log, std::vector<Group> waiting, const std::atomic<bool> &isCancelled)
+void sortGroups(const VersionLog &log, std::vector<Group> waiting, const StopToken &stop)
 {
     std::vector<Sortable> spare;
-    while (!waiting.empty() && !isCancelled) {
+    while (!waiting.empty() && !stop.isStopped()) {
         const Group group = waiting.back();
         waiting.pop_back();
         split(log, group, spare, waiting);
@@ -120,13 +120,13 @@ void sortGroups(const VersionLog &log, std::vector<Group> waiting, const std::at
 }
 
 /// Splits the group in the middle until none is left there. Then each half of a large log gets a thread.
-bool sortAll(const VersionLog &log, std::span<Sortable> all, const std::atomic<bool> &isCancelled)
+bool sortAll(const VersionLog &log, std::span<Sortable> all, const StopToken &stop)
 {
     constexpr size_t worthAThread = 20'000;
     const Sortable *const middle = all.data() + all.size() / 2;
     std::vector<Group> left;
     std::vector<Group> right;
-    for (std::optional<Group> next = Group{all, 0}; next && !isCancelled;) {
+    for (std::optional<Group> next = Group{all, 0}; next && !stop.isStopped();) {
         std::vector<Sortable> spare;
         std::vector<Group> parts;
         split(log, *std::exchange(next, std::nullopt), spare, parts);
@@ -141,23 +141,23 @@ bool sortAll(const VersionLog &log, std::span<Sortable> all, const std::atomic<b
     }
     std::future<void> other =
         std::async(all.size() < worthAThread ? std::launch::deferred : std::launch::async,
-                   [&] { sortGroups(log, std::move(left), isCancelled); });
-    sortGroups(log, std::move(right), isCancelled);
+                   [&] { sortGroups(log, std::move(left), stop); });
+    sortGroups(log, std::move(right), stop);
     other.get();
-    return !isCancelled;
+    return !stop.isStopped();
 }
 
 } // namespace
 
 /// Comparing whole keys would fetch two of them from memory for each comparison. Sorting by digits fetches a
 /// key once for seven bytes.
-bool KeyOrder::build(const std::atomic<bool> &isCancelled)
+bool KeyOrder::build(const StopToken &stop)
 {
     m_lives = std::vector<Life>();
     std::vector<Sortable> all(m_log.size());
     for (VersionNumber number = 0; number < m_log.size(); ++number)
         all[number].number = number;
-    if (!sortAll(m_log, all, isCancelled))
+    if (!sortAll(m_log, all, stop))
         return false;
     m_lives.reserve(all.size());
     for (size_t i = 0; i < all.size(); ++i) {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/client/snapshot/versionlog.h"
 #include "core/store/keyrange.h"
 
-#include <atomic>
 #include <optional>
 #include <span>
 
@@ -31,8 +31,8 @@ public:
     {
     }
 
-    /// Sorts the log, anew after it has changed. Returns false if `isCancelled` was set meanwhile.
-    [[nodiscard]] bool build(const std::atomic<bool> &isCancelled);
+    /// Sorts the log, anew after it has changed. Returns false if `stop` was set meanwhile.
+    [[nodiscard]] bool build(const StopToken &stop);
 
     /// All versions of the keys in the range, by key. The versions of one key come oldest first.
     [[nodiscard]] std::span<const Life> within(const KeyRange &range) const;

@@ -31,7 +31,7 @@ std::optional<SnapshotFault> copyEntry(PackedReader &reader, QByteArrayView piec
                                        const SnapshotProgress &progress)
 {
     for (; !piece.isEmpty(); piece = reader.read()) {
-        if (progress.isCancelled) // check for each piece: a few packed bytes can expand to gigabytes
+        if (progress.stop.isStopped()) // check for each piece: a few packed bytes can expand to gigabytes
             return SnapshotFault{SnapshotFault::Kind::Cancelled};
         if (auto fault = scratch.append(piece))
             return fault;
@@ -60,7 +60,7 @@ std::optional<SnapshotFault> copyOnlyDatabase(PackedReader &reader, RawFile &fil
     int databases = 0;
     bool isClaimed = false;
     while (const std::optional<PackedReader::Entry> entry = reader.next()) {
-        if (progress.isCancelled)
+        if (progress.stop.isStopped())
             return SnapshotFault{SnapshotFault::Kind::Cancelled};
         if (entry->isEncrypted)
             none.kind = SnapshotFault::Kind::Encrypted;
@@ -134,7 +134,7 @@ std::optional<SnapshotFault> unpackSnapshot(RawFile &file, SnapshotFacts &facts,
 {
     PackedReader reader(file, [&progress](qint64 offset, qint64) {
         progress.done = offset;
-        return !progress.isCancelled;
+        return !progress.stop.isStopped();
     });
     facts.packing = reader.formatName();
     if (facts.packing.isEmpty())

@@ -26,7 +26,7 @@ constexpr qint64 salvagePieceSize = 256 * 1024;
 qint64 startOfLastZeros(const RawFile &file, qint64 end, const SnapshotProgress &progress)
 {
     FileWindow window(file);
-    while (end > 0 && !progress.isCancelled) {
+    while (end > 0 && !progress.stop.isStopped()) {
         const qint64 size = std::min(salvagePieceSize, end);
         const QByteArrayView piece = window.bytes(end - size, size).value_or(QByteArrayView());
         const auto last = std::find_if(piece.rbegin(), piece.rend(), [](char byte) { return byte != '\0'; });
@@ -79,13 +79,13 @@ public:
                 return SnapshotFault{SnapshotFault::Kind::Cancelled};
         }
         m_survey->moveTo(m_contents);
-        if (!m_contents.order.build(m_progress.isCancelled))
+        if (!m_contents.order.build(m_progress.stop))
             return SnapshotFault{SnapshotFault::Kind::Cancelled};
         if (!hasChecksum || looksDamaged())
             checkVersionChainOfEachKey();
         if (looksDamaged())
             m_contents.facts.loss = buildLossReport();
-        if (m_progress.isCancelled)
+        if (m_progress.stop.isStopped())
             return SnapshotFault{SnapshotFault::Kind::Cancelled};
         return std::nullopt;
     }
@@ -191,7 +191,7 @@ private:
         const DatabaseLoss holes{.doubted = rangesOf(findings.holes, {})};
         const std::span<const KeyOrder::Life> lives = m_contents.order.within(KeyRange::all());
         StoredVersion former;
-        for (size_t i = 0; i < lives.size() && !m_progress.isCancelled; ++i) {
+        for (size_t i = 0; i < lives.size() && !m_progress.stop.isStopped(); ++i) {
             if (i + 2 * ahead < lives.size()) { // prefetch, because key order is not memory order
                 log.expectAddress(lives[i + 2 * ahead].number);
                 log.expectKey(lives[i + ahead].number);

@@ -190,14 +190,14 @@ std::optional<SnapshotFault> readIntactDatabase(SnapshotContents &contents, Snap
     contents.makeEmpty();
     BoltReader reader(contents.file, [&progress](qint64 bytes) {
         progress.done.store(bytes, std::memory_order_relaxed);
-        return !progress.isCancelled;
+        return !progress.stop.isStopped();
     });
     if (auto fault = reader.start())
         return fault;
     progress.total = reader.size();
     if (auto fault = readBuckets(reader, contents))
         return fault;
-    if (!contents.order.build(progress.isCancelled))
+    if (!contents.order.build(progress.stop))
         return SnapshotFault{SnapshotFault::Kind::Cancelled};
     return std::nullopt;
 }
@@ -209,7 +209,7 @@ bool SnapshotContents::matchesChecksum(SnapshotProgress &progress) const
     Sha256 hash;
     for (qint64 offset = 0; offset < checksumOffset; offset += pieceSize) {
         const auto piece = window.bytes(offset, std::min(pieceSize, checksumOffset - offset));
-        if (!piece || progress.isCancelled)
+        if (!piece || progress.stop.isStopped())
             return false;
         hash.add(*piece);
         progress.done = offset;
@@ -220,7 +220,7 @@ bool SnapshotContents::matchesChecksum(SnapshotProgress &progress) const
 void SnapshotContents::makeEmpty()
 {
     log = VersionLog();
-    (void)order.build(false);
+    (void)order.build({});
     pages = {.pageSize = bolt::usualPage};
     records.clear();
     areRecordsComplete = true;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/client/snapshot/keyorder.h"
 #include "core/client/snapshot/pageuse.h"
 #include "core/client/snapshot/rawfile.h"
@@ -20,7 +21,7 @@ struct SnapshotProgress
     std::atomic<qint64> done = 0;          ///< bytes; free pages are not read, so it may end below `total`
     std::atomic<qint64> total = 0;         ///< bytes; 0 = not known yet
     std::atomic<bool> isUnpacking = false; ///< the numbers are of the packed file, and start again after it
-    std::atomic<bool> isCancelled = false;
+    StopToken stop = {}; ///< assign it before the work begins; only the work may use it afterwards
 };
 
 /// Everything that a snapshot file has, except the values, which stay in the file. After read() it never

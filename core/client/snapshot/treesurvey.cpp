@@ -66,7 +66,7 @@ TreeSurvey::TreeSurvey(const RawFile &file, const bolt::Meta &meta, SnapshotProg
     : m_meta(meta)
     , m_salvager(file, meta, [&progress](qint64 bytes) {
         progress.done.store(bytes, std::memory_order_relaxed);
-        return !progress.isCancelled;
+        return !progress.stop.isStopped();
     })
 {
     m_read.makeEmpty();

@@ -70,8 +70,8 @@ EncodedValue KeyMatches::replacedValue(const std::shared_ptr<const SecretRules> 
 
 KeyReplacer::KeyReplacer(const ReplaceContext &context)
     : m_context(context)
-    , m_replacer(context.search, context.isCancelled)
-    , m_value(context.rules, context.isCancelled)
+    , m_replacer(context.search, context.stop)
+    , m_value(context.rules, context.stop)
 {
 }
 

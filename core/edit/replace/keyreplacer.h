@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/edit/writes/stage/stagedchange.h"
 #include "core/keys/query/queriedvalue.h"
 #include "core/keys/query/textreplacer.h"
@@ -68,7 +69,7 @@ struct ReplaceContext
     StagedChanges staged = {};
     QHash<QByteArray, QByteArray> drafts = {};
     std::optional<AccessRights> rights = {};
-    std::shared_ptr<std::atomic<bool>> isCancelled = std::make_shared<std::atomic<bool>>(false);
+    StopToken stop = {};
 };
 
 /// Finds the matches in one key after another, on a worker.

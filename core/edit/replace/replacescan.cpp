@@ -45,7 +45,8 @@ ReplaceScan::ReplaceScan(KeySpace &keys, const ReplaceScope &scope, const TextSe
     : m_context(std::make_shared<ReplaceContext>(ReplaceContext{.search = search,
                                                                 .rules = keys.preferences().rules(),
                                                                 .staged = keys.stage().changes(),
-                                                                .rights = rights}))
+                                                                .rights = rights,
+                                                                .stop = m_stopSource.token()}))
     , m_rows(std::make_shared<RowFilter>(scope.rows))
     , m_scan(keys.store(), keys.index(), RangeScan::Consistency::Newest)
 {
@@ -74,10 +75,7 @@ ReplaceScan::ReplaceScan(KeySpace &keys, const ReplaceScope &scope, const TextSe
         });
 }
 
-ReplaceScan::~ReplaceScan()
-{
-    *m_context->isCancelled = true;
-}
+ReplaceScan::~ReplaceScan() = default;
 
 void ReplaceScan::startWaitingBatches()
 {
@@ -109,7 +107,7 @@ void ReplaceScan::searchBatch(const Task &task, const std::vector<QueryVerdict> 
         KeyReplacer replacer(*context);
         QList<KeyMatches> keys;
         qsizetype bytes = 0;
-        for (qsizetype i = 0; i < batch.size() && bytes < maxBytes && !*context->isCancelled; ++i) {
+        for (qsizetype i = 0; i < batch.size() && bytes < maxBytes && !context->stop.isStopped(); ++i) {
             const QByteArray name = QByteArray::fromRawData(batch.key(i).data(), batch.key(i).size());
             const QueryVerdict verdict = verdicts.empty() ? QueryVerdict::Yes : verdicts[size_t(i)];
             if (batch.at(i).kind != Entry::Kind::Value || verdict == QueryVerdict::No ||
@@ -159,7 +157,7 @@ void ReplaceScan::finish(State state, const std::optional<Error> &error)
         return;
     m_state = state;
     m_error = error;
-    *m_context->isCancelled = true;
+    m_stopSource.stop();
     m_scan.stop();
     m_waiting.clear();
     emit finished();

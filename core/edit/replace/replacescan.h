@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/edit/replace/keyreplacer.h"
 #include "core/keys/feed/rangescan.h"
 #include "core/keys/query/batchmatcher.h"
@@ -68,6 +69,7 @@ private:
     void addResults(const QList<KeyMatches> &keys);
     void finish(State state, const std::optional<Error> &error = {});
 
+    StopSource m_stopSource; // of all batches
     const std::shared_ptr<ReplaceContext> m_context;
     const std::shared_ptr<const RowFilter> m_rows;
     RangeScan m_scan;

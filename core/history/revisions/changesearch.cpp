@@ -41,11 +41,6 @@ ChangeSearch::ChangeSearch(KeySpace &keys, ChangeAt changeAt, QObject *parent)
 {
 }
 
-ChangeSearch::~ChangeSearch()
-{
-    stop();
-}
-
 void ChangeSearch::setQuery(const Query &query)
 {
     m_outcome.query = query;
@@ -74,8 +69,7 @@ void ChangeSearch::stop()
     m_isStopped = true;
     m_work.cancel();
     m_matcher.reset();
-    if (m_isCancelled)
-        *m_isCancelled = true;
+    m_stopSource.stop();
 }
 
 void ChangeSearch::resume()
@@ -122,9 +116,9 @@ void ChangeSearch::searchNextBatch()
     if (isComplete() || isSearching() || m_isStopped)
         return;
     if (!m_matcher) {
-        m_isCancelled = std::make_shared<std::atomic<bool>>(false);
-        m_matcher =
-            std::make_shared<FilterMatcher>(m_outcome.query, m_keys.preferences().rules(), m_isCancelled);
+        m_stopSource.restart();
+        m_matcher = std::make_shared<FilterMatcher>(m_outcome.query, m_keys.preferences().rules(),
+                                                    m_stopSource.token());
     }
     const bool hasNewer = m_end < m_matches.size();
     const size_t count = std::min(m_batchSize, hasNewer ? m_matches.size() - m_end : m_begin);

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/history/revisions/keychange.h"
 #include "core/keys/query/filtermatcher.h"
 
 #include <QDeadlineTimer>
 #include <QObject>
 
-#include <atomic>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -35,7 +35,6 @@ public:
 
     /// `keys` is borrowed. `changeAt` is called from the event loop.
     ChangeSearch(KeySpace &keys, ChangeAt changeAt, QObject *parent);
-    ~ChangeSearch() override;
 
     /// These two begin anew. `oldest` is for readStates().
     void setQuery(const Query &query);
@@ -81,7 +80,7 @@ private:
     KeySpace &m_keys;
     const ChangeAt m_changeAt;
     FilterOutcome m_outcome;
-    std::shared_ptr<std::atomic<bool>> m_isCancelled;
+    StopSource m_stopSource;                  // of m_matcher
     std::shared_ptr<FilterMatcher> m_matcher; // lent to one worker at a time
     std::vector<Verdict> m_matches;
     size_t m_begin = 0; // the changes from here up to m_end are searched

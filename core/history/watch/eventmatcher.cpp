@@ -18,7 +18,6 @@
 #include <QString>
 
 #include <algorithm>
-#include <atomic>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -105,13 +104,13 @@ bool isTextWithHiddenKeys(const Query &query)
 
 } // namespace
 
-EventMatcher::EventMatcher(const Query &query, const EventRules &rules,
-                           const std::shared_ptr<std::atomic<bool>> &isCancelled, RowTexts rowTexts)
+EventMatcher::EventMatcher(const Query &query, const EventRules &rules, const StopToken &stop,
+                           RowTexts rowTexts)
     : m_query(query)
     , m_rules(rules)
     , m_rowTexts(std::move(rowTexts))
-    , m_ofV3(query, rules.ofV3, isCancelled)
-    , m_ofV2(query, rules.ofV2, isCancelled)
+    , m_ofV3(query, rules.ofV3, stop)
+    , m_ofV2(query, rules.ofV2, stop)
 {
     QueryText text = asPlainText(query.text());
     text.inValues = false;
@@ -119,14 +118,14 @@ EventMatcher::EventMatcher(const Query &query, const EventRules &rules,
     if (isTextWithHiddenKeys(query)) {
         QueryText keys = query.text();
         keys.pattern.text.remove(0, query.root().children[1].span.begin);
-        m_unhidden.emplace(Query(keys), FormatRules(), isCancelled);
+        m_unhidden.emplace(Query(keys), FormatRules(), stop);
         text.pattern.text = query.root().children[0].literal;
     }
     // Formatting every row is slow. So search the rows only for plain text, or for a condition that could
     // also be a row's "field: value" text, such as "args: env=prod".
     const bool isText = query.kind() == Query::Kind::Plain || m_unhidden;
     if (m_rowTexts && (isText || (query.couldBeText() && text.pattern.text.contains(u": "))))
-        m_inRow.emplace(Query(text), FormatRules(), isCancelled);
+        m_inRow.emplace(Query(text), FormatRules(), stop);
     m_isOneWord = std::ranges::all_of(text.pattern.text, [](QChar c) { return c.isLetterOrNumber(); });
 }
 

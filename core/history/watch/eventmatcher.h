@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/history/watch/watchevent.h"
 #include "core/keys/query/fields/fieldcatalog.h"
 #include "core/keys/query/filtermatcher.h"
@@ -12,7 +13,6 @@
 #include <QByteArrayView>
 #include <QStringList>
 
-#include <atomic>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -41,8 +41,7 @@ public:
     using RowTexts = std::function<QStringList(const WatchEvent &, const ChangeLine &)>;
 
     /// See QueryMatcher. Plain text is also searched in `rowTexts`.
-    EventMatcher(const Query &query, const EventRules &rules,
-                 const std::shared_ptr<std::atomic<bool>> &isCancelled, RowTexts rowTexts = {});
+    EventMatcher(const Query &query, const EventRules &rules, const StopToken &stop, RowTexts rowTexts = {});
     ~EventMatcher();
 
     /// `event` must not be a marker such as Missed. The verdict is unknown if it needs a lost previous value.

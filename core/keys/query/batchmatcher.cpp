@@ -16,7 +16,7 @@ Call<MatchedBatch> BatchMatcher::match(std::shared_ptr<const EntryBatch> batch)
     return m_pool.run<MatchedBatch>({.entries = std::move(batch)}, [](const MatcherPool::Turn &turn) {
         MatchedBatch matched;
         matched.verdicts.assign(size_t(turn.batch.entries->size()), QueryVerdict::No);
-        for (qsizetype i = 0; i < turn.batch.entries->size() && !turn.isCancelled; ++i) {
+        for (qsizetype i = 0; i < turn.batch.entries->size() && !turn.stop.isStopped(); ++i) {
             if (turn.batch.isKey(i))
                 matched.verdicts[size_t(i)] = turn.matcher.match(turn.batch.at(i));
         }

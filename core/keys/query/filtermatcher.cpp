@@ -7,7 +7,6 @@
 #include "core/values/content/valuedecoder.h"
 #include "core/values/content/valueline.h"
 
-#include <atomic>
 #include <memory>
 #include <optional>
 
@@ -56,12 +55,11 @@ Query FilterOutcome::shownQuery() const
     return showsText() ? Query(asPlainText(query.text())) : query;
 }
 
-FilterMatcher::FilterMatcher(const Query &query, const FormatRules &rules,
-                             const std::shared_ptr<std::atomic<bool>> &isCancelled)
-    : m_query(query, rules, isCancelled)
+FilterMatcher::FilterMatcher(const Query &query, const FormatRules &rules, const StopToken &stop)
+    : m_query(query, rules, stop)
 {
     if (query.couldBeText())
-        m_text.emplace(Query(asPlainText(query.text())), rules, isCancelled);
+        m_text.emplace(Query(asPlainText(query.text())), rules, stop);
 }
 
 FilterMatcher::~FilterMatcher() = default;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/keys/query/fields/fieldcatalog.h"
 #include "core/keys/query/language/querytext.h"
 #include "core/keys/query/query.h"
@@ -8,7 +9,6 @@
 #include "core/keys/query/querytally.h"
 #include "core/values/preferences/formatrules.h"
 
-#include <atomic>
 #include <memory>
 #include <optional>
 
@@ -51,8 +51,7 @@ class FilterMatcher final
     Q_DISABLE_COPY_MOVE(FilterMatcher)
 
 public:
-    FilterMatcher(const Query &query, const FormatRules &rules,
-                  const std::shared_ptr<std::atomic<bool>> &isCancelled);
+    FilterMatcher(const Query &query, const FormatRules &rules, const StopToken &stop);
     ~FilterMatcher();
 
     [[nodiscard]] FilterVerdict match(const QueriedKey &key);

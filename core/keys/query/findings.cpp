@@ -60,7 +60,7 @@ private:
     [[nodiscard]] bool shouldContinue(qsizetype i) const
     {
         const bool checksTime = i != m_how.first && i % 4 == 0;
-        return i < m_entries.size() && (!checksTime || (!m_turn.isCancelled && !m_end.hasExpired()));
+        return i < m_entries.size() && (!checksTime || (!m_turn.stop.isStopped() && !m_end.hasExpired()));
     }
 
     /// Matches the key against QueryPlan::names. std::nullopt = the name does not decide, so run the query.

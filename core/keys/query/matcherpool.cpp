@@ -27,7 +27,7 @@ struct MatcherPool::Shared
     Query query;
     FormatRules rules;
     PlainText plainText = PlainText::AsAsked;
-    std::shared_ptr<std::atomic<bool>> isCancelled = std::make_shared<std::atomic<bool>>(false);
+    StopToken stop;
     QMutex mutex;
     std::vector<std::unique_ptr<QueryMatcher>> idle;
 };
@@ -40,17 +40,13 @@ MatcherPool::MatcherPool(const Query &query, FormatRules rules, LeaseDeadlines *
     m_shared->query = query;
     m_shared->plainText = plainText;
     m_shared->rules = std::move(rules);
-}
-
-MatcherPool::~MatcherPool()
-{
-    *m_shared->isCancelled = true;
+    m_shared->stop = m_stopSource.token();
 }
 
 void MatcherPool::runWithMatcher(Shared &shared, const QueriedBatch &batch,
                                  const std::function<void(const Turn &)> &work)
 {
-    if (*shared.isCancelled)
+    if (shared.stop.isStopped())
         return;
     std::unique_ptr<QueryMatcher> matcher;
     if (const QMutexLocker locked(&shared.mutex); !shared.idle.empty()) {
@@ -58,11 +54,11 @@ void MatcherPool::runWithMatcher(Shared &shared, const QueriedBatch &batch,
         shared.idle.pop_back();
     }
     if (!matcher) {
-        matcher = std::make_unique<QueryMatcher>(shared.query, shared.rules, shared.isCancelled);
+        matcher = std::make_unique<QueryMatcher>(shared.query, shared.rules, shared.stop);
         if (shared.plainText == PlainText::InValues)
             matcher->ignoreNames();
     }
-    work({*matcher, batch, *shared.isCancelled});
+    work({*matcher, batch, shared.stop});
     const QMutexLocker locked(&shared.mutex);
     shared.idle.push_back(std::move(matcher));
 }

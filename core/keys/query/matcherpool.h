@@ -9,7 +9,6 @@
 
 #include <QObject>
 
-#include <atomic>
 #include <functional>
 #include <memory>
 #include <utility>
@@ -43,14 +42,13 @@ public:
     /// `deadlines` is borrowed; null = the query needs no lease TTLs.
     MatcherPool(const Query &query, FormatRules rules, LeaseDeadlines *deadlines,
                 PlainText plainText = PlainText::AsAsked);
-    ~MatcherPool() override;
 
     /// The argument of a `work` function. It is valid only during that call.
     struct Turn
     {
         QueryMatcher &matcher;
         const QueriedBatch &batch;
-        const std::atomic<bool> &isCancelled;
+        const StopToken &stop;
     };
 
     /// Requests the TTLs of the batch's leases if needed, and then calls `work(Turn)` on a worker.
@@ -80,6 +78,7 @@ private:
 
     const std::shared_ptr<Shared> m_shared;
     LeaseDeadlines *const m_deadlines;
+    StopSource m_stopSource; // of the matchers, which are kept between calls
 };
 
 } // namespace etcdscope

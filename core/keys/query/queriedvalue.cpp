@@ -48,9 +48,9 @@ bool mayHaveFields(const QByteArray &bytes)
 
 } // namespace
 
-QueriedValue::QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled, CheckMode mode)
+QueriedValue::QueriedValue(FormatRules rules, StopToken stop, CheckMode mode)
     : m_rules(std::move(rules))
-    , m_limits{.isCancelled = std::move(isCancelled)}
+    , m_limits{.stop = std::move(stop)}
     , m_checkMode(mode)
 {
 }
@@ -176,8 +176,8 @@ const Problems &QueriedValue::problems()
             Problem{.kind = Problem::Kind::NotChecked, .error = {.problem = DecodingProblem::Encrypted}};
         return m_problems.emplace();
     }
-    Problems &found =
-        m_problems.emplace(checkedProblems(bytes().toByteArray(), chosenEncoding(), m_checkMode));
+    Problems &found = m_problems.emplace(
+        checkedProblems(bytes().toByteArray(), chosenEncoding(), m_checkMode, m_limits.stop));
     const auto isNotChecked = [](const Problem &one) { return one.kind == Problem::Kind::NotChecked; };
     if (!found.isEmpty() && isNotChecked(found.constFirst())) {
         m_notChecked = found.constFirst();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/keys/query/fields/fieldtree.h"
 #include "core/keys/query/querymatcher.h"
 #include "core/values/content/coding.h"
@@ -12,7 +13,6 @@
 
 #include <QByteArrayView>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 
@@ -34,7 +34,7 @@ public:
     /// A value up to this size may be a binary ID that looks like text by chance.
     static constexpr qsizetype maxIdBytes = 32;
 
-    QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled, CheckMode mode = {});
+    QueriedValue(FormatRules rules, StopToken stop, CheckMode mode = {});
     ~QueriedValue() = default;
 
     /// Borrows `key` until the next call.

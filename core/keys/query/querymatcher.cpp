@@ -70,10 +70,10 @@ QueriedKey QueriedKey::of(const Entry &entry)
 class QueryMatcher::Private
 {
 public:
-    Private(Query given, FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled)
+    Private(Query given, FormatRules rules, StopToken stop)
         : query(std::move(given))
-        , budget(isCancelled)
-        , value(std::move(rules), std::move(isCancelled))
+        , budget(stop)
+        , value(std::move(rules), std::move(stop))
         , searchesValues(query.text().inValues)
         , namesFields(query.uses(QuerySubject::Kind::Field))
     {
@@ -183,9 +183,8 @@ public:
     CatalogSampler found{48};
 };
 
-QueryMatcher::QueryMatcher(const Query &query, FormatRules rules,
-                           std::shared_ptr<std::atomic<bool>> isCancelled)
-    : d(std::make_unique<Private>(query, std::move(rules), std::move(isCancelled)))
+QueryMatcher::QueryMatcher(const Query &query, FormatRules rules, StopToken stop)
+    : d(std::make_unique<Private>(query, std::move(rules), std::move(stop)))
 {
 }
 

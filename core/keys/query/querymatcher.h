@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/keys/index/byterange.h"
 #include "core/keys/query/query.h"
 #include "core/keys/query/querytally.h"
@@ -11,7 +12,6 @@
 #include <QByteArrayView>
 #include <QString>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -85,8 +85,8 @@ class QueryMatcher final
     Q_DISABLE_COPY_MOVE(QueryMatcher)
 
 public:
-    /// Once `isCancelled` is true, a call ends soon, and its result is useless.
-    QueryMatcher(const Query &query, FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled = {});
+    /// Once `stop` is set, a call ends soon, and its result is useless.
+    QueryMatcher(const Query &query, FormatRules rules, StopToken stop = {});
     ~QueryMatcher();
 
     /// From now on, a Plain query is searched in values only, whatever QueryText::inValues says.

@@ -92,7 +92,7 @@ void RowCells::computeCells(NamedKeyReader::Batch entries, bool hasValues)
     const auto work = [columns = m_columns, hasExcerpts = m_hasExcerpts, previewRules = m_previewRules,
                        hasTimes = m_needs.timeToLive](const MatcherPool::Turn &turn) {
         Rows rows;
-        for (qsizetype i = 0; i < turn.batch.entries->size() && !turn.isCancelled; ++i) {
+        for (qsizetype i = 0; i < turn.batch.entries->size() && !turn.stop.isStopped(); ++i) {
             const QueriedKey key = turn.batch.at(i);
             Shown &shown = rows.emplace_back();
             shown.row.key = key.key.toByteArray();

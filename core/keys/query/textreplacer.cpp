@@ -110,9 +110,9 @@ bool spellsOutEscape(const TextSearch &search)
 
 } // namespace
 
-TextReplacer::TextReplacer(TextSearch search, std::shared_ptr<std::atomic<bool>> isCancelled)
+TextReplacer::TextReplacer(TextSearch search, StopToken stop)
     : m_search(std::move(search))
-    , m_budget(std::move(isCancelled))
+    , m_budget(std::move(stop))
 {
     normalizeLineBreaks(m_search.text);
     normalizeLineBreaks(m_search.replacement);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/keys/query/language/textpattern.h"
 #include "core/values/content/textsearch.h"
 
-#include <atomic>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -47,7 +47,7 @@ public:
         Status status = Status::Complete;
     };
 
-    explicit TextReplacer(TextSearch search, std::shared_ptr<std::atomic<bool>> isCancelled = {});
+    explicit TextReplacer(TextSearch search, StopToken stop = {});
 
     /// The error in the regex (nothing matches) or in the replacement (only the match positions are valid).
     [[nodiscard]] const std::optional<SearchMistake> &mistake() const { return m_mistake; }

@@ -23,7 +23,7 @@ std::array<QByteArray, 2> keysOfSides(const KeyPair &row)
 
 } // namespace
 
-RuledComparison::RuledComparison(Input input, const std::atomic<bool> &isCancelled)
+RuledComparison::RuledComparison(Input input, const StopToken &stop)
     : m_input(std::move(input))
     , m_unmatchedPatterns(m_input.rules.keys)
     , m_unmatchedFields(m_input.rules.fields)
@@ -39,7 +39,7 @@ RuledComparison::RuledComparison(Input input, const std::atomic<bool> &isCancell
     for (const SharedPair &row : std::as_const(m_input.rows))
         byName.insert(nameOf(*row), row);
     for (const SharedPair &found : std::as_const(m_input.rows)) {
-        if (isCancelled)
+        if (stop.isStopped())
             return;
         --m_counts.corrections[size_t(kindOf(*found))];
         if (const SharedPair row = matchByPairedName(found, byName)) {

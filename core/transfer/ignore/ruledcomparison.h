@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/transfer/ignore/promotion.h"
 #include "core/transfer/survey.h"
 
@@ -8,7 +9,6 @@
 #include <QStringList>
 
 #include <array>
-#include <atomic>
 #include <optional>
 #include <set>
 #include <vector>
@@ -61,8 +61,8 @@ public:
         qint64 inWords = 0;
     };
 
-    /// Setting `isCancelled` ends the work early and leaves the object incomplete.
-    explicit RuledComparison(Input input, const std::atomic<bool> &isCancelled = false);
+    /// Setting `stop` ends the work early and leaves the object incomplete.
+    explicit RuledComparison(Input input, const StopToken &stop = {});
 
     /// In natural name order. Names that differ only by WordPairs (`stg/db`, `prod/db`) are one key here.
     [[nodiscard]] const std::vector<ComparedKey> &keys() const { return m_keys; }

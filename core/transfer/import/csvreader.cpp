@@ -55,7 +55,7 @@ private:
     bool openAndReadHeader()
     {
         ImportChoice &used = m_facts.used;
-        m_input = openImportedText(m_path, used, {.keepsLineEnds = true, .isCancelled = m_isCancelled});
+        m_input = openImportedText(m_path, used, {.keepsLineEnds = true, .stop = m_stop});
         const CsvLayout layout = csvLayoutOf(m_input->peek(64 * 1024), used.separator, unpackedName(m_path));
         m_facts.text = m_input->facts();
         used.charset = m_facts.text.charset;

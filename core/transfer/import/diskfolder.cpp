@@ -176,7 +176,7 @@ bool DiskFolder::removeEmptyFolder(const QByteArray &path) const
     return std::filesystem::remove(fullPath(path), code); // fails if the folder is not empty
 }
 
-Result<void> DiskFolder::flush(const QByteArrayList &paths, const std::atomic<bool> &isStopped) const
+Result<void> DiskFolder::flush(const QByteArrayList &paths, const StopToken &stop) const
 {
     const int handle = ::open(m_root.c_str(), O_RDONLY | O_CLOEXEC | O_DIRECTORY);
     if (handle < 0)
@@ -187,7 +187,7 @@ Result<void> DiskFolder::flush(const QByteArrayList &paths, const std::atomic<bo
     ::syncfs(handle);
 #endif
     for (const QByteArray &path : paths) {
-        if (isStopped)
+        if (stop.isStopped())
             return {};
         const int file = ::open(fullPath(path).c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
         const int error = file < 0 || ::fsync(file) != 0 ? errno : 0;

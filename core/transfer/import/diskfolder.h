@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/base/result.h"
 
 #include <QByteArray>
@@ -44,8 +45,8 @@ public:
     /// Deletes a regular file if it is there, and the folders that this leaves empty.
     [[nodiscard]] Result<void> remove(const QByteArray &path) const;
     /// Waits until these files and folders, and the folder itself, are on the disk. Skips those that do not
-    /// exist. Returns early once `isStopped` is set.
-    [[nodiscard]] Result<void> flush(const QByteArrayList &paths, const std::atomic<bool> &isStopped) const;
+    /// exist. Returns early once `stop` is set.
+    [[nodiscard]] Result<void> flush(const QByteArrayList &paths, const StopToken &stop) const;
 
 private:
 #ifdef Q_OS_WIN

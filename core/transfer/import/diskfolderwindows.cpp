@@ -217,10 +217,10 @@ bool DiskFolder::removeEmptyFolder(const QByteArray &path) const
     return ::RemoveDirectoryW(fullPath(path).c_str()) != FALSE;
 }
 
-Result<void> DiskFolder::flush(const QByteArrayList &paths, const std::atomic<bool> &isStopped) const
+Result<void> DiskFolder::flush(const QByteArrayList &paths, const StopToken &stop) const
 {
     for (const QByteArray &path : paths + QByteArrayList{QByteArray()}) {
-        if (isStopped)
+        if (stop.isStopped())
             return {};
         const Result<Status> found = status(path);
         if (!found)

@@ -106,7 +106,7 @@ private:
     {
         if (!m_scout) {
             m_scout = std::make_unique<EtcdctlReader>(m_path, m_facts.used, true);
-            m_scout->cancelBy(m_isCancelled);
+            m_scout->cancelBy(m_stop);
         }
         while (m_scout->m_answerWithValue != m_answer && m_scout->m_answer <= m_answer && m_scout->next()) {
         }

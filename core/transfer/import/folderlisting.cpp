@@ -61,7 +61,7 @@ std::optional<ImportFault> listName(const DiskFolder &folder, const FolderListin
     return std::nullopt;
 }
 
-std::optional<ImportFault> listAll(const DiskFolder &folder, const std::atomic<bool> *isCancelled,
+std::optional<ImportFault> listAll(const DiskFolder &folder, const StopToken &stop,
                                    const FolderListing::Filter &isLeftOut, FolderListing &listing)
 {
     qsizetype room = FolderListing::maxEntries;
@@ -77,7 +77,7 @@ std::optional<ImportFault> listAll(const DiskFolder &folder, const std::atomic<b
             return ImportFault{
                 .cause = ImportFault::Cause::TooManyFiles, .size = -1, .limit = FolderListing::maxEntries};
         for (const QByteArray &name : *names) {
-            if (isCancelled && *isCancelled)
+            if (stop.isStopped())
                 return ImportFault{.cause = ImportFault::Cause::FolderUnreadable};
             if (std::optional<ImportFault> fault = listName(folder, above, name, isLeftOut, listing))
                 return fault;
@@ -88,11 +88,10 @@ std::optional<ImportFault> listAll(const DiskFolder &folder, const std::atomic<b
 
 } // namespace
 
-FolderListing FolderListing::of(const DiskFolder &folder, const std::atomic<bool> *isCancelled,
-                                const Filter &isLeftOut)
+FolderListing FolderListing::of(const DiskFolder &folder, const StopToken &stop, const Filter &isLeftOut)
 {
     FolderListing listing;
-    listing.fault = listAll(folder, isCancelled, isLeftOut, listing);
+    listing.fault = listAll(folder, stop, isLeftOut, listing);
     if (listing.fault)
         return listing;
     std::ranges::stable_sort(listing.files, {}, &Item::key);

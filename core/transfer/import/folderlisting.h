@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/transfer/import/diskfolder.h"
 #include "core/transfer/import/importchoice.h"
 
 #include <QByteArray>
 
-#include <atomic>
 #include <functional>
 #include <optional>
 #include <vector>
@@ -28,10 +28,9 @@ struct FolderListing
 
     using Filter = std::function<bool(const Item &)>;
 
-    /// Lists the folder recursively, and blocks. Once `isCancelled` is set, it soon returns with a fault.
+    /// Lists the folder recursively, and blocks. Once `stop` is set, it soon returns with a fault.
     /// Items for which `isLeftOut` returns true go into `skipped`.
-    [[nodiscard]] static FolderListing of(const DiskFolder &folder,
-                                          const std::atomic<bool> *isCancelled = nullptr,
+    [[nodiscard]] static FolderListing of(const DiskFolder &folder, const StopToken &stop = {},
                                           const Filter &isLeftOut = {});
 
     std::vector<Item> files;          ///< in byte order of their keys, which all differ

@@ -52,7 +52,7 @@ private:
     {
         using enum SkippedFile::Reason;
         constexpr qsizetype maxSkipped = 1'000;
-        m_listing = FolderListing::of(m_folder, m_isCancelled.get());
+        m_listing = FolderListing::of(m_folder, m_stop);
         m_fault = m_listing->fault;
         for (const FolderListing::Item &file : m_listing->files) {
             if (!m_fault && file.status.size > FolderListing::maxBytes)

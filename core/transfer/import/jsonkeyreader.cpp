@@ -9,7 +9,7 @@ namespace etcdscope {
 
 std::unique_ptr<TextInput> JsonKeyReader::openText() const
 {
-    return openImportedText(m_path, m_facts.used, {.isCancelled = m_isCancelled});
+    return openImportedText(m_path, m_facts.used, {.stop = m_stop});
 }
 
 std::optional<ImportedKey> JsonKeyReader::next()

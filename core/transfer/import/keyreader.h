@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/transfer/import/importchoice.h"
 
 #include <QByteArray>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 
@@ -84,8 +84,8 @@ public:
     /// Returns std::nullopt at the end and after a fault.
     [[nodiscard]] virtual std::optional<ImportedKey> next() = 0;
 
-    /// Call this before the first next(). Once `flag` is set, a running next() soon ends with some fault.
-    void cancelBy(std::shared_ptr<std::atomic<bool>> flag) { m_isCancelled = std::move(flag); }
+    /// Call this before the first next(). Once `stop` is set, a running next() soon ends with some fault.
+    void cancelBy(StopToken stop) { m_stop = std::move(stop); }
 
     [[nodiscard]] const std::optional<ImportFault> &fault() const { return m_fault; }
     [[nodiscard]] const ImportFacts &facts() const { return m_facts; } ///< valid after the first next()
@@ -101,10 +101,8 @@ protected:
     [[nodiscard]] QByteArray readAllText(qint64 limit, bool keepsLineEnds = false)
     {
         ImportChoice &used = m_facts.used;
-        const TextOptions options{.charset = used.charset,
-                                  .limit = limit,
-                                  .keepsLineEnds = keepsLineEnds,
-                                  .isCancelled = m_isCancelled};
+        const TextOptions options{
+            .charset = used.charset, .limit = limit, .keepsLineEnds = keepsLineEnds, .stop = m_stop};
         WholeText whole =
             used.pasted.isEmpty() ? readWholeText(m_path, options) : wholeTextOf(used.pasted, options);
         m_facts.text = whole.facts;
@@ -124,7 +122,7 @@ protected:
     ImportFacts m_facts;
     const QString m_path;
     std::optional<ImportFault> m_fault;
-    std::shared_ptr<std::atomic<bool>> m_isCancelled; ///< for TextOptions::isCancelled; may be null
+    StopToken m_stop; ///< for TextOptions::stop
 };
 
 } // namespace etcdscope

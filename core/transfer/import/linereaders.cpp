@@ -142,7 +142,7 @@ private:
         for (qsizetype at = 0; (at = m_text.indexOf('\n', at) + 1) > 0;)
             m_lineStarts.push_back(quint32(at));
         const ValueDecoder &decoder = m_isIni ? iniDecoder : tomlDecoder;
-        Coding coding(m_text, {}, {.isCancelled = m_isCancelled});
+        Coding coding(m_text, {}, {.stop = m_stop});
         m_root = decoder.decode(coding);
         m_levels = {{&m_root}};
         if (coding.error) {
@@ -188,7 +188,7 @@ public:
     std::optional<ImportedKey> next() override
     {
         if (!m_input)
-            m_input = openImportedText(m_path, m_facts.used, {.isCancelled = m_isCancelled});
+            m_input = openImportedText(m_path, m_facts.used, {.stop = m_stop});
         ImportedKey key;
         while (key.key.isEmpty()) {
             if (!readHexLine(key.key))

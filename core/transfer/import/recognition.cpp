@@ -28,11 +28,10 @@ public:
     std::optional<ImportedKey> next() override { return std::nullopt; }
 };
 
-std::unique_ptr<KeyReader> readerOfFile(const QString &path, ImportChoice choice,
-                                        const std::shared_ptr<std::atomic<bool>> &isCancelled)
+std::unique_ptr<KeyReader> readerOfFile(const QString &path, ImportChoice choice, const StopToken &stop)
 {
     using enum ImportFault::Cause;
-    const std::unique_ptr<TextInput> input = openImportedText(path, choice, {.isCancelled = isCancelled});
+    const std::unique_ptr<TextInput> input = openImportedText(path, choice, {.stop = stop});
     QByteArray start;
     bool hasEnded = false;
     while (!hasEnded && start.size() < 64 * 1024) {
@@ -96,15 +95,14 @@ std::optional<ImportFormat> formatOfPastedKeys(const QByteArray &text)
     return format == EtcdctlPuts || format == Env || format == Properties ? format : std::nullopt;
 }
 
-std::unique_ptr<KeyReader> openKeyReader(const QString &path, ImportChoice choice,
-                                         const std::shared_ptr<std::atomic<bool>> &isCancelled)
+std::unique_ptr<KeyReader> openKeyReader(const QString &path, ImportChoice choice, const StopToken &stop)
 {
     const bool isFolder = choice.pasted.isEmpty() && QFileInfo(path).isDir();
     if (isFolder || choice.format == ImportFormat::Folder)
         choice.format = isFolder ? std::optional(ImportFormat::Folder) : std::nullopt;
     std::unique_ptr<KeyReader> reader =
-        isFolder ? folderReader(path, choice) : readerOfFile(path, choice, isCancelled);
-    reader->cancelBy(isCancelled);
+        isFolder ? folderReader(path, choice) : readerOfFile(path, choice, stop);
+    reader->cancelBy(stop);
     return reader;
 }
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/transfer/import/keyreader.h"
 
 #include <QByteArray>
 #include <QString>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 
@@ -22,8 +22,7 @@ namespace etcdscope {
 
 /// The reader for a file or a folder, in the chosen format or else the recognised one. If there is no such
 /// format, the first next() fails with the cause. It blocks, and reads the start of the file.
-[[nodiscard]] std::unique_ptr<KeyReader>
-openKeyReader(const QString &path, ImportChoice choice,
-              const std::shared_ptr<std::atomic<bool>> &isCancelled = {});
+[[nodiscard]] std::unique_ptr<KeyReader> openKeyReader(const QString &path, ImportChoice choice,
+                                                       const StopToken &stop = {});
 
 } // namespace etcdscope

@@ -148,7 +148,7 @@ private:
     {
         if (!m_hasScouted) {
             V2DumpReader scout(m_path, m_facts.used, true);
-            scout.cancelBy(m_isCancelled);
+            scout.cancelBy(m_stop);
             while (scout.next()) {
             }
             if (scout.fault())

@@ -32,7 +32,7 @@ public:
         if (!m_events && !m_fault)
             begin();
         while (!m_fault && !m_isAtEnd && !m_key) {
-            if (m_isCancelled && *m_isCancelled)
+            if (m_stop.isStopped())
                 return fail({.cause = Cause::Text, .text = {TextFault::Cause::Cancelled}});
             readNextItem();
             if (m_events->fault())

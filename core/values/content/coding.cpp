@@ -37,8 +37,7 @@ bool Coding::admit(int depth, qsizetype offset, qsizetype bytes)
     m_bytes += bytes;
     if (depth > DecodingLimits::depth)
         fail(DecodingProblem::TooDeep, offset);
-    else if (++m_items > limits.items || m_bytes > limits.bytes ||
-             (limits.isCancelled && *limits.isCancelled))
+    else if (++m_items > limits.items || m_bytes > limits.bytes || limits.stop.isStopped())
         fail(DecodingProblem::TooLarge, offset);
     else if (m_limitsRepetition && (m_items > itemsPerByte * size || m_bytes > textPerByte * size))
         fail(DecodingProblem::Repetitive, offset);

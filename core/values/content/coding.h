@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/values/content/datum.h"
 #include "core/values/content/decodingerror.h"
 #include "core/values/content/encoding.h"
 
 #include <QByteArrayView>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 
@@ -21,8 +21,7 @@ struct DecodingLimits
     qsizetype bytes = 64 * 1024 * 1024; ///< after decompression; also of all texts in the tree
     qsizetype items = 3'000'000;        ///< in the tree; each takes 72 bytes
     bool needsTree = true; ///< false: JSON is only checked, and then has no limits but those of JsonScanner
-    std::shared_ptr<std::atomic<bool>> isCancelled =
-        {}; ///< once it is true, decoding ends soon with some error
+    StopToken stop = {};   ///< once it is set, decoding ends soon with some error
     /// A YAML alias becomes a copy of its anchor, and `<<` merges maps. Such a tree must not be encoded.
     bool followsAliases = false;
     bool isOnlyForNotation = false; ///< only notationOf() reads the tree; see appendItem()

@@ -39,7 +39,7 @@ QString kubernetesSubject(const Datum &object)
 
 void layOutJson(ValueText &shown, const DecodingLimits &limits)
 {
-    const RewrittenJson indented = rewriteJson(shown.text, JsonLayout::Indented, limits.isCancelled.get());
+    const RewrittenJson indented = rewriteJson(shown.text, JsonLayout::Indented, limits.stop);
     shown.value.error = indented.error;
     if (shown.value.error)
         shown.value.error->step = encodingName({"json"});

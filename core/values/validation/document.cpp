@@ -19,15 +19,16 @@ namespace etcdscope {
 
 namespace {
 
-DecodingLimits validationLimits(bool needsTree)
+DecodingLimits validationLimits(bool needsTree, const StopToken &stop)
 {
-    return {.bytes = Document::maxBytes, .items = Document::maxItems, .needsTree = needsTree};
+    return {.bytes = Document::maxBytes, .items = Document::maxItems, .needsTree = needsTree, .stop = stop};
 }
 
-Datum parsedAs(TextSyntax syntax, const QByteArray &text, std::optional<DecodingError> &error)
+Datum parsedAs(TextSyntax syntax, const QByteArray &text, std::optional<DecodingError> &error,
+               const StopToken &stop)
 {
     const ValueDecoder &decoder = decoderOfSyntax(syntax);
-    Coding coding(text, {}, validationLimits(true));
+    Coding coding(text, {}, validationLimits(true, stop));
     Datum tree = decoder.decode(coding);
     error = coding.error;
     if (!error)
@@ -107,7 +108,7 @@ bool Document::isNamedAsFile() const
 
 Document Document::read(const QByteArray &value, const Encoding &encoding, const Expectation &expected)
 {
-    Document document{.encoding = encoding, .syntax = TextSyntax::Notation};
+    Document document{.encoding = encoding, .syntax = TextSyntax::Notation, .stop = expected.stop};
     if (value.size() > maxBytes) {
         document.error = DecodingError{.problem = DecodingProblem::TooLarge, .mostBytes = maxBytes};
         return document;
@@ -121,7 +122,7 @@ Document Document::read(const QByteArray &value, const Encoding &encoding, const
     if (isExpectedAsText && used.format != "text")
         used.format = "text";
 
-    DecodedValue decoded = decodeValue(value, used, validationLimits(false));
+    DecodedValue decoded = decodeValue(value, used, validationLimits(false, expected.stop));
     const ValueDecoder &decoder = decoderOf(decoded.encoding.format);
     document.encoding = decoded.encoding;
     const bool hasContent = decoded.isUnwrapped() && !decoded.decryptionProblem;
@@ -154,7 +155,7 @@ void Document::chooseSyntax(const Expectation &expected, TextSyntax detected)
     const bool followsSiblings = !(previous && !previous->text.isEmpty()) && !isNamedAsFile();
     syntax = detected != TextSyntax::Plain ? detected : unmistakableSyntax(text);
     if (syntax == TextSyntax::Plain) {
-        DecodedValue config = withConfigFields({{"text"}, {text}}, validationLimits(true));
+        DecodedValue config = withConfigFields({{"text"}, {text}}, validationLimits(true, stop));
         syntax = decoderOf(config.encoding.format).syntax;
         tree = std::move(config.datum);
     }
@@ -175,7 +176,7 @@ void Document::parse(const Expectation &expected)
     const Document *const previous = expected.previous;
     if (syntax == TextSyntax::Plain || (text.isEmpty() && expected.isStored))
         return;
-    tree = parsedAs(syntax, text, error);
+    tree = parsedAs(syntax, text, error, stop);
     if (error && syntax == TextSyntax::Json)
         parseTolerantJson(expected);
     if (error)
@@ -198,7 +199,7 @@ void Document::parseTolerantJson(const Expectation &expected)
         const QByteArray bare = withoutJsonComments(text, isJsonc || isTolerant);
         hasComments = bare.count('/') != text.count('/') || wasValid || isJsonc;
         if (hasComments)
-            tree = parsedAs(syntax, bare, error);
+            tree = parsedAs(syntax, bare, error, stop);
     }
     const bool mayBeLines = !wasValid && !(isFile && mode.isStrict && encoding.key.endsWith(".json"));
     if (error && mayBeLines && error->problem == DecodingProblem::TrailingContent && isJsonLines(text))
@@ -237,7 +238,7 @@ void Document::findErrorInCharset(Charset charset)
     const Recoded utf8 = recodeToUtf8(text, charset);
     if (!utf8.ok())
         return;
-    Document converted{.encoding = encoding, .text = utf8.bytes, .syntax = syntax};
+    Document converted{.encoding = encoding, .text = utf8.bytes, .syntax = syntax, .stop = stop};
     converted.parse({});
     if (!converted.error || converted.isTemplate)
         return;
@@ -277,7 +278,7 @@ void Document::classifyParseError(bool mayBeTemplate)
 std::optional<DecodingError> Document::parseErrorOf(const QByteArray &other) const
 {
     std::optional<DecodingError> found;
-    (void)parsedAs(syntax, hasComments ? withoutJsonComments(other) : other, found);
+    (void)parsedAs(syntax, hasComments ? withoutJsonComments(other) : other, found, stop);
     return found;
 }
 

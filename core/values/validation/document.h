@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/text/charset.h"
 #include "core/values/content/valuedecoder.h"
 #include "core/values/validation/checkmode.h"
@@ -23,6 +24,7 @@ struct Document
         bool isStored = false; ///< the value is only being read, so JSON may have comments, for example
         std::optional<QByteArray> shownText = {};
         CheckMode mode = {};
+        StopToken stop = {};
     };
 
     Encoding encoding = {};
@@ -34,6 +36,7 @@ struct Document
     bool isUnsupported = false;  ///< `error` comes from a valid form that our parser cannot read
     bool hasComments = false;    ///< the text is JSON in which comments and trailing commas are accepted
     bool isFromSiblings = false; ///< `syntax` was inferred from other keys in the same folder
+    StopToken stop = {};         ///< once it is set, parsing ends soon with some error
 
     [[nodiscard]] static Document read(const QByteArray &value, const Encoding &encoding,
                                        const Expectation &expected);

@@ -238,7 +238,7 @@ void Siblings::add(const QByteArray &value, const Encoding &encoding)
     }
 }
 
-ValidationResult validate(const Validation &write)
+ValidationResult validate(const Validation &write, const StopToken &stop)
 {
     const Encoding &encoding = write.encoding;
     const bool hasContext = write.previous || write.siblings.shape() || write.shownText;
@@ -253,11 +253,13 @@ ValidationResult validate(const Validation &write)
     }
     std::optional<Document> previous;
     if (write.previous && !isUnchanged)
-        previous = Document::read(*write.previous, encoding, {.isStored = true});
+        previous = Document::read(*write.previous, encoding, {.isStored = true, .stop = stop});
     const Document *const before = previous ? &*previous : nullptr;
     const Siblings siblings = isUnchanged ? Siblings() : write.siblings;
     const Document document = Document::read(
-        write.value, encoding, {before, siblings.syntax(), isUnchanged, write.shownText, write.mode});
+        write.value, encoding, {before, siblings.syntax(), isUnchanged, write.shownText, write.mode, stop});
+    if (stop.isStopped())
+        return {};
     Problems problems = withoutIgnored(problemsOf(document, before, siblings), encoding);
     if (!problems.isEmpty() && write.previous)
         markKnownProblems(problems, before ? problemsOf(*before, nullptr, {}) : problems);
@@ -283,13 +285,14 @@ bool hasSyntaxError(const QByteArray &value, const Encoding &encoding)
     return std::ranges::count(storedProblems(value, encoding), Problem::Kind::Syntax, &Problem::kind) > 0;
 }
 
-Problems checkedProblems(const QByteArray &value, const Encoding &encoding, CheckMode mode)
+Problems checkedProblems(const QByteArray &value, const Encoding &encoding, CheckMode mode,
+                         const StopToken &stop)
 {
     if (mode.isFile)
-        return validate({.value = value, .encoding = encoding, .mode = mode}).problems;
+        return validate({.value = value, .encoding = encoding, .mode = mode}, stop).problems;
     if (value.isEmpty() || (expectsJsonOrNothing(encoding) && isCleanJson(value)))
         return {};
-    return validate({.value = value, .encoding = encoding, .previous = value, .mode = mode}).problems;
+    return validate({.value = value, .encoding = encoding, .previous = value, .mode = mode}, stop).problems;
 }
 
 } // namespace etcdscope

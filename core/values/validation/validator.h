@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/values/content/encoding.h"
 #include "core/values/validation/checkmode.h"
 #include "core/values/validation/problem.h"
@@ -60,8 +61,9 @@ struct ValidationResult
 };
 
 /// The expected format comes from the user's rule, the previous value, the key's extension, the content, or
-/// the siblings, in this order. A problem that the previous value has too is not Problem::isNew.
-[[nodiscard]] ValidationResult validate(const Validation &write);
+/// the siblings, in this order. A problem that the previous value has too is not Problem::isNew. Once `stop`
+/// is set, the call ends soon, and its result is useless.
+[[nodiscard]] ValidationResult validate(const Validation &write, const StopToken &stop = {});
 
 /// Returns the problems that a stored value has by itself: syntax, duplicate keys, whitespace, invisible
 /// characters and smart quotes. Valid JSON without any of them takes about a microsecond per 100 bytes.
@@ -72,6 +74,7 @@ struct ValidationResult
 
 /// Like storedProblems(), with the options of `etcdscope check`. A value that cannot be checked, such as a
 /// template, gets one NotChecked problem. With CheckMode::isFile, it is validated as the value of a new key.
-[[nodiscard]] Problems checkedProblems(const QByteArray &value, const Encoding &encoding, CheckMode mode);
+[[nodiscard]] Problems checkedProblems(const QByteArray &value, const Encoding &encoding, CheckMode mode,
+                                       const StopToken &stop = {});
 
 } // namespace etcdscope

@@ -24,7 +24,6 @@
 #include <QStringList>
 #include <QTest>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -80,8 +79,8 @@ private slots:
     {
         TableContents table = filtered(sampleTable(), u"env=prod"_s);
         const Entry added{.key = "/t/d", .value = R"({"env":"prod"})", .modRevision = 9};
-        table = table.updated({.read = {{KeyRange::single(added.key), {added}}}, .query = table.query},
-                              m_isCancelled);
+        table =
+            table.updated({.read = {{KeyRange::single(added.key), {added}}}, .query = table.query}, m_never);
         QCOMPARE(namesOf(table), "d");
         QCOMPARE(table.outcome.byText.matches, 1);
         QCOMPARE(table.outcome.byQuery.searched, 5);
@@ -102,7 +101,7 @@ private slots:
                 {.read = {{KeyRange::prefix("/t/"), entries}},
                  .choices = {rules},
                  .query = {.filter = {{typed}}}},
-                m_isCancelled);
+                m_never);
         };
         const TableContents table = matching(u"db.port = 1"_s);
         QCOMPARE(namesOf(table), "a/ b/");
@@ -206,7 +205,7 @@ private slots:
         QCOMPARE(table.leases, std::vector<qint64>{7});
         for (const qint64 left : {61, 59}) {
             const auto expiries = std::make_shared<TableExpiries>(TableExpiries{{7}, {left}});
-            table = table.updated({.query = table.query, .expiries = expiries}, m_isCancelled);
+            table = table.updated({.query = table.query, .expiries = expiries}, m_never);
             QCOMPARE(namesOf(table), QByteArray(left < 60 ? "b" : ""));
             QCOMPARE(table.outcome.byQuery.skipped(), 0);
         }
@@ -218,7 +217,7 @@ private slots:
         const QByteArray up = R"({"s":"up"})";
         const QByteArray down = R"({"s":"down"})";
         const auto verdict = [this](const QString &typed, const WatchEvent &event) {
-            return EventMatcher(Query(QueryText{{typed}, true}), {}, m_isCancelled).match(event).byQuery;
+            return EventMatcher(Query(QueryText{{typed}, true}), {}, m_never).match(event).byQuery;
         };
         const QString isUp = u"s = up"_s;
         QCOMPARE(verdict(isUp, {.kind = Created, .key = "k", .value = up}), QueryVerdict::Yes);
@@ -238,7 +237,7 @@ private slots:
     {
         const auto matches = [this](const char *typed, const WatchEvent &event) {
             const Query query(QueryText{{QString::fromUtf8(typed)}, true});
-            return EventMatcher(query, {}, m_isCancelled).match(event).byQuery == QueryVerdict::Yes;
+            return EventMatcher(query, {}, m_never).match(event).byQuery == QueryVerdict::Yes;
         };
         WatchEvent gone{.kind = WatchEvent::Kind::Deleted,
                         .revision = 9,
@@ -260,7 +259,7 @@ private slots:
         QCOMPARE(ofEvents.find({"s"}).values, QStringList{u"up"_s});
         const TableContents table = sampleTable().updated(
             {.read = {{KeyRange::single("/t/s"), {{.key = "/t/s", .value = secret, .modRevision = 9}}}}},
-            m_isCancelled);
+            m_never);
         QCOMPARE(table.catalog.find({"name"}).values, QStringList{u"ann"_s});
         for (const FieldCatalog &catalog : {ofEvents, table.catalog}) {
             const FieldCatalog::Field password = catalog.find({"data", "pw"});
@@ -292,18 +291,17 @@ private:
             {.key = "/t/c", .value = "run with env=prod", .modRevision = 4},
             {.key = "/t/zone=eu/", .kind = Entry::Kind::Directory}};
         const TableContents empty{.layout = {.scope = {"/t/"}}};
-        return empty.updated({.read = {{KeyRange::prefix("/t/"), entries}}}, m_isCancelled);
+        return empty.updated({.read = {{KeyRange::prefix("/t/"), entries}}}, m_never);
     }
     [[nodiscard]] TableContents tableOf(const QByteArray &value, const FormatRules &rules = {}) const
     {
         const Entry entry{.key = "/t/a", .value = value, .modRevision = 2};
         const TableContents empty{.layout = {.scope = {"/t/"}}};
-        return empty.updated({.read = {{KeyRange::prefix("/t/"), {entry}}}, .choices = {rules}},
-                             m_isCancelled);
+        return empty.updated({.read = {{KeyRange::prefix("/t/"), {entry}}}, .choices = {rules}}, m_never);
     }
     [[nodiscard]] TableContents filtered(const TableContents &table, const QString &typed) const
     {
-        return table.updated({.query = {.filter = {{typed}}}}, m_isCancelled);
+        return table.updated({.query = {.filter = {{typed}}}}, m_never);
     }
     static QByteArray namesOf(const TableContents &table)
     {
@@ -313,7 +311,7 @@ private:
         return names.join(' ');
     }
 
-    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+    const StopToken m_never = {};
 };
 
 ETCDSCOPE_TEST_MAIN(TestFilters, QCoreApplication)

@@ -106,7 +106,7 @@ private slots:
 
     void aDeletionIsJudgedByItsFormerValueOrItsKey()
     {
-        EventMatcher matcher(queryOf("@kind = Pod and @namespace = shop"), {}, nullptr);
+        EventMatcher matcher(queryOf("@kind = Pod and @namespace = shop"), {}, {});
         const auto verdict = [&matcher](const char *key, const std::optional<QByteArray> &previous) {
             return matcher.match({.kind = WatchEvent::Kind::Deleted, .key = key, .previous = previous})
                 .byQuery;

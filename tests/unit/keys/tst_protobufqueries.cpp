@@ -37,7 +37,7 @@ class TestProtobufQueries : public QObject
             {.read = {{KeyRange::prefix("/"), entries}},
              .choices = {rulesOf(dataPath(u"inputs/decoded/node.proto"_s), u"shop.Node"_s)},
              .query = {.filter = {{filter}}}},
-            std::make_shared<std::atomic<bool>>(false));
+            StopToken());
     }
 
 private slots:

@@ -18,6 +18,7 @@
 #include "core/values/content/valuedecoder.h"
 #include "core/values/preferences/formatrules.h"
 #include "tests/support/shareddata.h"
+#include "tests/support/stoppedtoken.h"
 #include "tests/support/testclass.h"
 
 #include <QByteArray>
@@ -35,7 +36,6 @@
 #include <QStringList>
 #include <QTest>
 
-#include <atomic>
 #include <compare>
 #include <memory>
 #include <optional>
@@ -405,10 +405,9 @@ private slots:
         QCOMPARE(of("a . end$", letters), Yes);
         QCOMPARE(of("^a", letters), No);
 
-        const auto isCancelled = std::make_shared<std::atomic<bool>>(true);
-        QCOMPARE(
-            QueryMatcher(query("@value matches end"), {}, isCancelled).matchUncounted({.value = "the end"}),
-            TooCostly);
+        QCOMPARE(QueryMatcher(query("@value matches end"), {}, stoppedToken())
+                     .matchUncounted({.value = "the end"}),
+                 TooCostly);
     }
 
     void allFormatsGiveTheSameVerdicts()

@@ -38,8 +38,7 @@ class TestUnreadValues : public QObject
     {
         const std::vector<Entry> entries{{.key = key, .value = value, .modRevision = 2}};
         return TableContents{.layout = {.scope = {"/"}}}.updated(
-            {.read = {{KeyRange::prefix("/"), entries}}, .query = {.filter = {{filter}}}},
-            std::make_shared<std::atomic<bool>>(false));
+            {.read = {{KeyRange::prefix("/"), entries}}, .query = {.filter = {{filter}}}}, StopToken());
     }
 
 private slots:

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/text/textinput.h"
+#include "tests/support/stoppedtoken.h"
 #include "tests/support/testclass.h"
 
 #include <QFile>
@@ -161,8 +162,7 @@ void TestTextInput::limitsAreKept()
     QVERIFY(input.bytesRead() < 200'000);
     QVERIFY(input.read().isEmpty());
 
-    const auto isCancelled = std::make_shared<std::atomic<bool>>(true);
-    QCOMPARE(wholeTextOf(text, {.isCancelled = isCancelled}).fault.value_or(TextFault()).cause,
+    QCOMPARE(wholeTextOf(text, {.stop = stoppedToken()}).fault.value_or(TextFault()).cause,
              TextFault::Cause::Cancelled);
 }
 

@@ -18,7 +18,6 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include <atomic>
 #include <functional>
 #include <map>
 #include <memory>
@@ -169,7 +168,7 @@ class TestFolders : public QObject
 
     std::optional<QTemporaryDir> m_around;
     std::unique_ptr<KeyReader> m_reader;
-    const std::atomic<bool> m_never = false;
+    const StopToken m_never = {};
 
 private slots:
     void init()

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/async/stoptoken.h"
 #include "core/transfer/copyjob.h"
 #include "core/transfer/exportlines.h"
 #include "core/transfer/import/jsonreaders.h"
@@ -16,7 +17,6 @@
 #include <QTest>
 
 #include <algorithm>
-#include <atomic>
 #include <map>
 #include <memory>
 #include <optional>
@@ -447,10 +447,10 @@ private slots:
 
     void cancellingEndsTheReading()
     {
-        const auto flag = std::make_shared<std::atomic<bool>>(false);
+        StopSource source;
         const QByteArray text = json(answer(QByteArray("{'key':'YQ=='},").repeated(50'000).chopped(1)));
-        const std::unique_ptr<KeyReader> reader = openKeyReader(saved(text), {}, flag);
-        *flag = true;
+        const std::unique_ptr<KeyReader> reader = openKeyReader(saved(text), {}, source.token());
+        source.stop();
         int keys = 0;
         while (reader->next())
             ++keys;

@@ -77,12 +77,6 @@ RequestList::RequestList(std::shared_ptr<const MemberFiles> files, Preferences &
     detectUserNames();
 }
 
-RequestList::~RequestList()
-{
-    m_progress->isCancelled = true;
-    *m_isClosed = true;
-}
-
 void RequestList::buildLayout()
 {
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
@@ -175,12 +169,12 @@ void RequestList::detectUserNames()
 {
     m_lookingForUsers = onWorker(
         this,
-        [log = m_files->log, isClosed = m_isClosed] {
+        [log = m_files->log](const StopToken &stop) {
             const LongWork reading;
             RaftLog::Reader reader(*log);
             // Read blocks of rows from the end, because the newest requests are on screen.
             constexpr qsizetype step = 4'096;
-            for (qsizetype end = log->size(); end > 0 && !*isClosed; end -= step) {
+            for (qsizetype end = log->size(); end > 0 && !stop.isStopped(); end -= step) {
                 for (qsizetype row = std::max<qsizetype>(end - step, 0); row < end; ++row) {
                     const std::optional<QByteArrayView> data = reader.dataOf(row);
                     if (data && !decodeRequest(*data, log->at(row).isConfChange).user.isEmpty())
@@ -219,7 +213,6 @@ void RequestList::search(const RequestFilter &filter)
     };
     m_typing.stop();
     m_isStopped = false;
-    m_progress->isCancelled = true;
     m_progress = std::make_shared<RequestFilterProgress>();
     // An invalid query shows all requests. An empty list would suggest that the search ran and found nothing.
     const bool isMistaken = filter.query.kind() == Query::Kind::Mistaken;
@@ -229,11 +222,12 @@ void RequestList::search(const RequestFilter &filter)
                       .scope = isMistaken ? tr("The list shows all requests.") : QString(),
                       .asText = isMistaken && filter.query.couldBeText() ? tr("Search as text") : QString()});
     takesAll ? m_clock.stop() : m_clock.start();
-    const auto find = [files = m_files, filter, takesAll, progress = m_progress]() -> Searched {
+    const auto find = [files = m_files, filter, takesAll,
+                       progress = m_progress](const StopToken &stop) -> Searched {
         if (takesAll)
             return {.rows = std::make_shared<RequestRows>(*files, std::nullopt)};
         const LongWork reading;
-        std::optional<FilteredRequests> found = filterRequests(*files->log, filter, progress);
+        std::optional<FilteredRequests> found = filterRequests(*files->log, filter, progress, stop);
         if (!found)
             return {};
         const auto matches = qint64(found->rows.size());

@@ -7,7 +7,6 @@
 #include <QTimer>
 #include <QWidget>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 
@@ -41,7 +40,6 @@ class RequestList final : public QWidget
 public:
     RequestList(std::shared_ptr<const MemberFiles> files, Preferences &preferences, ActionRegistry &registry,
                 QWidget *parent);
-    ~RequestList() override;
 
     void setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes);
     /// Selects a row of the log. A filter that hides it is cleared.
@@ -92,7 +90,6 @@ private:
     QTimer m_typing;
     QTimer m_clock; // updates the progress bar during a search
     std::shared_ptr<RequestFilterProgress> m_progress = std::make_shared<RequestFilterProgress>();
-    std::shared_ptr<std::atomic<bool>> m_isClosed = std::make_shared<std::atomic<bool>>(false);
     Call<void> m_searching;
     Call<void> m_lookingForUsers;
     Call<QString> m_copying;

@@ -45,8 +45,7 @@ namespace {
 
 /// The index of the first key that matches `filter`, or else of the first key. Keys that the request may have
 /// changed are preferred.
-int indexOfKeyToSelect(const RowKeys &found, const RequestFilter &filter,
-                       const std::shared_ptr<std::atomic<bool>> &isCancelled)
+int indexOfKeyToSelect(const RowKeys &found, const RequestFilter &filter, const StopToken &stop)
 {
     std::vector<size_t> places(found.keys.size());
     std::iota(places.begin(), places.end(), size_t(0));
@@ -55,8 +54,7 @@ int indexOfKeyToSelect(const RowKeys &found, const RequestFilter &filter,
     QByteArrayList names;
     for (const size_t place : places)
         names += found.keys[place].touch.key;
-    return places.empty() ? 0
-                          : int(places[size_t(firstMatchingName(names, filter, isCancelled).value_or(0))]);
+    return places.empty() ? 0 : int(places[size_t(firstMatchingName(names, filter, stop).value_or(0))]);
 }
 
 } // namespace
@@ -89,11 +87,6 @@ RequestPane::RequestPane(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> 
     buildLayout();
     connectParts();
     showPosition({}, -1);
-}
-
-RequestPane::~RequestPane()
-{
-    *m_isCancelled = true;
 }
 
 void RequestPane::makeActions(ActionRegistry &registry)
@@ -229,7 +222,6 @@ void RequestPane::focusFirst()
 /// Cancels all reading and removes the keys, so that those of the previous request cannot be saved or staged.
 void RequestPane::clear()
 {
-    *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>(false)) = true;
     m_readingRequest.cancel();
     m_readingKeys.cancel();
     m_keys->setKeys(0, {});
@@ -324,11 +316,10 @@ void RequestPane::showRequest(const LoggedRequest &request)
         return;
     m_readingKeys = onWorker(
         this,
-        [files = m_files, outcomes = m_outcomes, row = *m_row, filter = m_filter,
-         isCancelled = m_isCancelled] {
+        [files = m_files, outcomes = m_outcomes, row = *m_row, filter = m_filter](const StopToken &stop) {
             const LongWork reading;
-            RowKeys found = keysOfRow(*files, *outcomes, row, *isCancelled).value_or(RowKeys());
-            const int current = indexOfKeyToSelect(found, filter, isCancelled);
+            RowKeys found = keysOfRow(*files, *outcomes, row, stop).value_or(RowKeys());
+            const int current = indexOfKeyToSelect(found, filter, stop);
             return std::pair(std::move(found), current);
         },
         [this, listsKeys](std::pair<RowKeys, int> found) {
@@ -395,10 +386,10 @@ void RequestPane::readPreviousValue(int key)
 {
     m_readingKeys = onWorker(
         this,
-        [files = m_files, outcomes = m_outcomes, row = *m_row, isCancelled = m_isCancelled,
-         only = m_keys->keys()[size_t(key)].touch.key] {
+        [files = m_files, outcomes = m_outcomes, row = *m_row,
+         only = m_keys->keys()[size_t(key)].touch.key](const StopToken &stop) {
             const LongWork reading;
-            return keysOfRow(*files, *outcomes, row, *isCancelled, only);
+            return keysOfRow(*files, *outcomes, row, stop, only);
         },
         [this, key](const std::optional<RowKeys> &found) {
             const bool isRead = found && !found->keys.empty() && found->keys.front().former.value;

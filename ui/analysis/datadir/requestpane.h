@@ -8,7 +8,6 @@
 
 #include <QWidget>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 
@@ -45,7 +44,6 @@ class RequestPane final : public QWidget
 public:
     RequestPane(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> files, Preferences &preferences,
                 ActionRegistry &registry, QWidget *parent);
-    ~RequestPane() override;
 
     /// Until this is called, the pane does not show whether a request took effect.
     void setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes);
@@ -104,7 +102,6 @@ private:
     std::optional<qsizetype> m_row;
     std::optional<QByteArray> m_key;   // the key that the Key History action opens
     std::optional<QByteArray> m_value; // the value in m_editor
-    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     Call<void> m_readingRequest;
     Call<void> m_readingKeys;
 };

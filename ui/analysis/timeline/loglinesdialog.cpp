@@ -20,7 +20,6 @@
 #include <QPushButton>
 #include <QScrollBar>
 
-#include <atomic>
 #include <memory>
 #include <utility>
 
@@ -48,7 +47,6 @@ QString textOfQuote(const LogQuote &quote, QByteArray LogQuote::Line::*part)
 LogLinesDialog::LogLinesDialog(const LogSet &logs, const LogFilter &filter, bool wantsOnlyRequests,
                                QWidget *parent)
     : QDialog(parent)
-    , m_options{.isCancelled = std::make_shared<std::atomic<bool>>()}
     , m_note(makeSentences(u"logLinesNote"_s, this))
     , m_progress(new QProgressBar(this))
     , m_text(new QPlainTextEdit(this))
@@ -89,8 +87,8 @@ LogLinesDialog::LogLinesDialog(const LogSet &logs, const LogFilter &filter, bool
 
     m_reading = onWorker(
         this,
-        [sources = logs.sources(), digest = logs.digest(), filter, wantsOnlyRequests, options = m_options] {
-            const LogQuote quote = quoteOfLogs(sources, *digest, filter, wantsOnlyRequests, options);
+        [sources = logs.sources(), digest = logs.digest(), filter, wantsOnlyRequests](const StopToken &stop) {
+            const LogQuote quote = quoteOfLogs(sources, *digest, filter, wantsOnlyRequests, {.stop = stop});
             return Texts{.note = statusTextOf(quote),
                          .covered = textOfQuote(quote, &LogQuote::Line::covered),
                          .whole = textOfQuote(quote, &LogQuote::Line::text)};
@@ -102,11 +100,6 @@ LogLinesDialog::LogLinesDialog(const LogSet &logs, const LogFilter &filter, bool
             m_values->setVisible(!m_texts.whole.isEmpty());
             showLines();
         });
-}
-
-LogLinesDialog::~LogLinesDialog()
-{
-    *m_options.isCancelled = true;
 }
 
 QString LogLinesDialog::statusTextOf(const LogQuote &quote)

@@ -26,7 +26,6 @@ class LogLinesDialog final : public QDialog
 public:
     /// logs.digest() must not be null. The dialog keeps no reference to `logs`. See quoteOfLogs().
     LogLinesDialog(const LogSet &logs, const LogFilter &filter, bool wantsOnlyRequests, QWidget *parent);
-    ~LogLinesDialog() override;
 
 private:
     struct Texts
@@ -39,7 +38,6 @@ private:
     [[nodiscard]] static QString statusTextOf(const LogQuote &quote);
     void showLines();
 
-    const LogOptions m_options;
     Texts m_texts;
     Call<void> m_reading;
     QLabel *m_note;

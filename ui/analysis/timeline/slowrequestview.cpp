@@ -97,7 +97,7 @@ SlowRequestView::SlowRequestView(LogSet &logs, QWidget *parent)
         (new LogLinesDialog(m_logs, m_filter.value_or(LogFilter()), m_isOfRequests, this))->open();
     });
     connect(m_incomplete, &NoteLine::linkClicked, this,
-            [this] { m_isCancelled ? startRanking() : rereadAndRank(); });
+            [this] { m_isRereading ? startRanking() : rereadAndRank(); });
     connect(&logs, &LogSet::changed, this, [this] {
         if (m_logs.digest() != m_digest)
             startRanking();
@@ -176,22 +176,22 @@ void SlowRequestView::startRanking()
 void SlowRequestView::rereadAndRank()
 {
     cancelRanking();
-    m_isCancelled = std::make_shared<std::atomic<bool>>();
+    m_isRereading = true;
     m_incomplete->setText(tr("Reading logs…"), tr("Stop"));
-    const LogOptions options{.isCancelled = m_isCancelled, .requestTimes = m_filter};
     m_call = onWorker(
         this,
-        [sources = m_logs.sources(), former = m_digest, options]() -> std::optional<SlowRequestRanking> {
-            const LogDigest digest = digestOfSources(sources, options);
+        [sources = m_logs.sources(), former = m_digest,
+         filter = m_filter](const StopToken &stop) -> std::optional<SlowRequestRanking> {
+            const LogDigest digest = digestOfSources(sources, {.stop = stop, .requestTimes = filter});
             const auto isNoShorter = [](const LogFileFacts &now, const LogFileFacts &before) {
                 return now.lines >= before.lines && now.begin == before.begin;
             };
             if (!std::ranges::equal(digest.files, former->files, isNoShorter))
                 return std::nullopt;
-            return rankSlowRequests(digest, *options.requestTimes);
+            return rankSlowRequests(digest, *filter);
         },
         [this](std::optional<SlowRequestRanking> ranking) {
-            m_isCancelled.reset();
+            m_isRereading = false;
             showRanking(ranking ? std::move(*ranking) : m_ranking);
             if (!ranking)
                 m_incomplete->setText(
@@ -201,8 +201,7 @@ void SlowRequestView::rereadAndRank()
 
 void SlowRequestView::cancelRanking()
 {
-    if (const auto isCancelled = std::exchange(m_isCancelled, {}))
-        *isCancelled = true;
+    m_isRereading = false;
     m_call.cancel();
 }
 

@@ -9,7 +9,6 @@
 
 #include <QWidget>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 
@@ -54,7 +53,7 @@ private:
     qint64 m_count = 0;
     double m_seconds = 0;
     Call<void> m_call;
-    std::shared_ptr<std::atomic<bool>> m_isCancelled; // null unless rereadAndRank() is running
+    bool m_isRereading = false; // m_call is that of rereadAndRank()
     QLabel *m_summary;
     NoteLine *m_incomplete;
     GroupedList *m_list;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/edit/values/valueanalysis.h"
 
-#include "core/base/async/background.h"
+#include "core/base/async/onworker.h"
 #include "ui/edit/values/valuereader.h"
 
 #include <utility>
@@ -15,7 +15,7 @@ void ValueAnalysis::forget()
 
 void ValueAnalysis::look(const QByteArray &value, const QByteArray &saved, const Encoding &chosen)
 {
-    *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>()) = true;
+    m_looking.cancel();
     const bool isEdited = !value.isSharedWith(saved) && value != saved;
     if (!isEdited)
         forget();
@@ -29,20 +29,18 @@ void ValueAnalysis::look(const QByteArray &value, const QByteArray &saved, const
     }
     if (isKnown && !isEdited)
         return;
-    inBackground(
+    m_looking = onWorker(
         this,
-        [=, isCancelled = m_isCancelled] {
-            if (!chosen.format.isEmpty() || *isCancelled)
+        [=](const StopToken &stop) {
+            if (!chosen.format.isEmpty() || stop.isStopped())
                 return chosen;
             const bool isDamaged = isEdited && damageOf(saved, value, chosen);
             // What is valid for so many items is of that format.
             return decodeValue(isDamaged ? saved : value, chosen,
-                               {.items = 50'000, .needsTree = false, .isCancelled = isCancelled})
+                               {.items = 50'000, .needsTree = false, .stop = stop})
                 .encoding;
         },
-        [this, isCancelled = m_isCancelled](const auto &found) {
-            if (*isCancelled)
-                return;
+        [this](const Encoding &found) {
             m_encoding = found;
             emit changed();
         });

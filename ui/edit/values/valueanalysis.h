@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/call.h"
 #include "core/values/content/valuedecoder.h"
 
 #include <QObject>
 
-#include <atomic>
 #include <memory>
 
 namespace etcdscope {
@@ -33,7 +33,7 @@ signals:
 
 private:
     Encoding m_encoding;
-    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>();
+    Call<void> m_looking;
 };
 
 } // namespace etcdscope

@@ -2,6 +2,7 @@
 #include "ui/edit/values/valuefiles.h"
 
 #include "core/base/async/background.h"
+#include "core/base/async/onworker.h"
 #include "core/base/files/wholefile.h"
 #include "ui/edit/values/exittext.h"
 #include "ui/edit/values/valueeditor.h"
@@ -23,13 +24,12 @@
 
 namespace etcdscope {
 
-/// A file being read, shared with the worker: it alone writes all but `cancelled`, and what is not atomic is
-/// looked at when it is done.
+/// A file being read, shared with the worker: it alone writes, and what is not atomic is looked at when it is
+/// done.
 struct FileWork
 {
     enum class Problem { None, NotAFile, TooLarge, Failed };
 
-    std::atomic<bool> cancelled = false;
     std::atomic<qint64> read = 0;
     std::atomic<qint64> size = 0;
     QByteArray bytes;
@@ -42,7 +42,7 @@ namespace {
 constexpr qint64 pieceSize = 1024 * 1024;
 constexpr int progressPause = 150; // milliseconds
 
-void readFile(const QString &path, FileWork &work)
+void readFile(const QString &path, FileWork &work, const StopToken &stop)
 {
     QFile file(path);
     if (QFileInfo info(path); info.exists() && !info.isFile()) { // a pipe or a device may never end
@@ -57,7 +57,7 @@ void readFile(const QString &path, FileWork &work)
     work.size = file.size();
     if (work.size <= ValueFiles::largestFile)
         work.bytes.reserve(work.size);
-    while (!work.cancelled && work.size <= ValueFiles::largestFile) {
+    while (!stop.isStopped() && work.size <= ValueFiles::largestFile) {
         const QByteArray piece = file.read(pieceSize);
         if (piece.isEmpty())
             break;
@@ -101,12 +101,6 @@ void ValueFiles::setEditor(ValueEditor &editor)
     connect(&editor, &ValueEditor::fileDropped, this, &ValueFiles::load);
 }
 
-ValueFiles::~ValueFiles()
-{
-    if (m_reading)
-        m_reading->cancelled = true;
-}
-
 void ValueFiles::askLoad()
 {
     askForValueFile(m_openTabs, m_editor, tr("Load Value from File"), {},
@@ -119,15 +113,13 @@ void ValueFiles::load(const QString &path)
     m_reading = std::make_shared<FileWork>();
     m_readingPath = path;
     m_progress.start();
-    inBackground(
+    m_loading = onWorker(
         this,
-        [path, work = m_reading] {
-            readFile(path, *work);
+        [path, work = m_reading](const StopToken &stop) {
+            readFile(path, *work, stop);
             return work;
         },
         [this, path](const std::shared_ptr<FileWork> &work) {
-            if (work != m_reading)
-                return;
             m_progress.stop();
             m_reading.reset();
             loaded(path, *work);
@@ -226,8 +218,7 @@ void ValueFiles::write(const QString &path, const QByteArray &bytes, const Encod
 void ValueFiles::leave()
 {
     m_progress.stop();
-    if (m_reading)
-        m_reading->cancelled = true;
+    m_loading.cancel();
     m_reading.reset();
     m_bar.dismiss();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/call.h"
 #include "core/base/severity.h"
 
 #include <QObject>
@@ -31,7 +32,6 @@ public:
 
     /// All are borrowed. Also loads files that the user drops on the editor.
     ValueFiles(OpenTabs &openTabs, ValueEditor &editor, MessageBar &bar, QObject *parent);
-    ~ValueFiles() override;
 
     /// Serves another editor from now on. The former one must still exist.
     void setEditor(ValueEditor &editor);
@@ -66,6 +66,7 @@ private:
     MessageBar &m_bar;
     OpenTabs &m_openTabs;
     std::shared_ptr<FileWork> m_reading;
+    Call<void> m_loading;
     QString m_readingPath;
     QString m_unsavedMessage;
     QTimer m_progress;

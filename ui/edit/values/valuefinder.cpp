@@ -48,11 +48,6 @@ ValueFinder::ValueFinder(FindBar &bar, QObject *parent)
     });
 }
 
-ValueFinder::~ValueFinder()
-{
-    cancelSearch();
-}
-
 QString ValueFinder::markMistake(const std::optional<SearchMistake> &mistake, PatternField &text,
                                  PatternField &replacement)
 {
@@ -170,8 +165,7 @@ void ValueFinder::lookAgain()
 void ValueFinder::cancelSearch()
 {
     m_search.cancel();
-    if (m_isCancelled)
-        *m_isCancelled = true;
+    m_stopSource.stop();
 }
 
 void ValueFinder::search(Replace replace)
@@ -197,8 +191,8 @@ void ValueFinder::searchText(Replace replace)
     TextSearch wanted = m_bar.searchField().search();
     if (!m_bar.replacementField().isVisibleTo(&m_bar))
         wanted.replacement.clear();
-    m_isCancelled = std::make_shared<std::atomic<bool>>(false);
-    const auto replacer = std::make_shared<TextReplacer>(wanted, m_isCancelled);
+    m_stopSource.restart();
+    const auto replacer = std::make_shared<TextReplacer>(wanted, m_stopSource.token());
     m_bar.setProblem(markMistake(replacer->mistake(), m_bar.searchField(), m_bar.replacementField()));
     if (replacer->mistake())
         replace = Replace::None;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/async/call.h"
+#include "core/base/async/stoptoken.h"
 #include "core/keys/query/textreplacer.h"
 #include "ui/widgets/editor/codeeditor.h"
 
@@ -30,7 +31,6 @@ public:
     static constexpr qsizetype mostFound = TextReplacer::maxMatches;
 
     ValueFinder(FindBar &bar, QObject *parent);
-    ~ValueFinder() override;
 
     /// Marks the mistake of a search in one of its two fields. Returns the sentence for it, or an empty
     /// string.
@@ -77,10 +77,10 @@ private:
     QPointer<HexView> m_hex;
     QTimer m_pause; // until typing rests
     Call<void> m_search;
-    std::shared_ptr<std::atomic<bool>> m_isCancelled; // of m_search
-    std::optional<qsizetype> m_replaced;              // by Replace All; shown until the next search or edit
-    Move m_move = Move::None;                         // when the search is done
-    std::vector<TextStretch> m_stretches;             // the matches; in hex, they count bytes
+    StopSource m_stopSource; // of the TextReplacer, which is made before m_search to check the pattern
+    std::optional<qsizetype> m_replaced;  // by Replace All; shown until the next search or edit
+    Move m_move = Move::None;             // when the search is done
+    std::vector<TextStretch> m_stretches; // the matches; in hex, they count bytes
     QTextCursor m_selectedMatch;
     qsizetype m_current = -1;
     bool m_showsHit = false;

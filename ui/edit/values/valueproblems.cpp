@@ -120,7 +120,7 @@ void ValueProblems::check()
         isQuickToValidate(input.previous.value_or(QByteArray()), {}))
         return take(validate(input));
     m_checking = onWorker(
-        this, [input] { return validate(input); }, take);
+        this, [input](const StopToken &stop) { return validate(input, stop); }, take);
     emit changed();
 }
 

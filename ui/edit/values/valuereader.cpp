@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/edit/values/valuereader.h"
 
-#include "core/base/async/background.h"
+#include "core/base/async/onworker.h"
 #include "core/values/content/secrets/secret.h"
 #include "core/values/content/syntaxdetection.h"
 #include "ui/widgets/editor/editormasks.h"
@@ -59,12 +59,6 @@ QMimeData *ValueReader::createMimeDataFromSelection() const
     return isMasked ? newValueMimeData({}) : CodeEditor::createMimeDataFromSelection();
 }
 
-ValueReader::~ValueReader()
-{
-    if (m_isCancelled)
-        *m_isCancelled = true;
-}
-
 void ValueReader::decode(const QByteArray &value, const Encoding &encoding, NestedJson nested)
 {
     cancel();
@@ -72,22 +66,17 @@ void ValueReader::decode(const QByteArray &value, const Encoding &encoding, Nest
         if (const ValueText quick = formattedText(value, encoding, quickLimits, nested); !quick.value.error)
             return present(quick);
     }
-    m_isCancelled = std::make_shared<std::atomic<bool>>(false);
-    emit loading();
-    inBackground(
+    m_decoding = onWorker(
         this,
-        [value, encoding, nested, isCancelled = m_isCancelled] {
-            return formattedText(value, encoding, {.isCancelled = isCancelled}, nested);
+        [value, encoding, nested](const StopToken &stop) {
+            return formattedText(value, encoding, {.stop = stop}, nested);
         },
-        [this, isCancelled = m_isCancelled](const ValueText &decoded) {
-            if (!*isCancelled)
-                present(decoded);
-        });
+        [this](const ValueText &decoded) { present(decoded); });
+    emit loading();
 }
 
 void ValueReader::present(const ValueText &decoded)
 {
-    m_isCancelled.reset();
     m_decoded = decoded;
     setMayEdit(m_mayEdit);
     setSyntax(decoded.isExpanded ? TextSyntax::Notation
@@ -114,8 +103,7 @@ void ValueReader::foldManagedFields()
 
 void ValueReader::cancel()
 {
-    if (m_isCancelled)
-        *std::exchange(m_isCancelled, nullptr) = true;
+    m_decoding.cancel();
     m_decoded = {};
     setEditable(false);
 }

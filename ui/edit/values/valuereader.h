@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/call.h"
 #include "core/values/content/valuetext.h"
 #include "ui/widgets/editor/codeeditor.h"
 
 #include <QWidget>
 
-#include <atomic>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -29,7 +29,6 @@ class ValueReader final : public CodeEditor
 
 public:
     explicit ValueReader(QWidget *parent = nullptr);
-    ~ValueReader() override;
 
     /// Shows the text of `value`. A small value shows at once. A worker decodes the others; until then the
     /// former text stays, read-only. A decoding under way is cancelled. loaded() comes when the whole text is
@@ -42,7 +41,7 @@ public:
     /// Whether the user may edit where the format allows it; false at first.
     void setMayEdit(bool mayEdit);
 
-    [[nodiscard]] bool isDecoding() const { return bool(m_isCancelled); }
+    [[nodiscard]] bool isDecoding() const { return m_decoding.isActive(); }
     [[nodiscard]] const ValueText &decoded() const { return m_decoded; }
     /// Why the value is not decoded.
     [[nodiscard]] const std::optional<DecodingError> &error() const { return m_decoded.value.error; }
@@ -61,7 +60,7 @@ private:
     bool m_mayEdit = false;
     bool m_hasManagedFields = false; // in the text that is shown
     bool m_showsManagedFields = false;
-    std::shared_ptr<std::atomic<bool>> m_isCancelled; // shared with the worker; null when nothing is decoded
+    Call<void> m_decoding;
 };
 
 /// Decoding a value of this size within these limits takes no more than a few milliseconds.

@@ -223,7 +223,7 @@ void SaveSheet::compare()
                 .encoding = m_encoding,
                 .showsSecret = m_secret->showsValues()};
     m_comparing = onWorker(
-        this, [source = m_source] { return ReviewRows::of(source); },
+        this, [source = m_source](const StopToken &stop) { return ReviewRows::of(source, stop); },
         [this](ReviewRows rows) {
             m_rows = std::move(rows);
             showReviewIfComplete();
@@ -238,11 +238,11 @@ void SaveSheet::validate(const AppProblems &apps)
 {
     m_validating = onWorker(
         this,
-        [apps, source = m_source, write = m_write, siblings = m_siblings] {
+        [apps, source = m_source, write = m_write, siblings = m_siblings](const StopToken &stop) {
             Validation validation{.mendsObject =
                                       mendsStoredObject(source.before, source.after, source.encoding)};
             AppProblems others = apps;
-            addWriteProblems(write, source.encoding, siblings, others, validation.report);
+            addWriteProblems(write, source.encoding, siblings, others, validation.report, {}, stop);
             for (const auto &[key, problems] : others)
                 validation.report.add(key, problems);
             return validation;

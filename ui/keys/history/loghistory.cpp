@@ -90,17 +90,12 @@ LogHistory::LogHistory(std::shared_ptr<const MemberFiles> files, OutcomeMatching
         connect(&matching, &OutcomeMatching::requestOutcomesMatched, this, &LogHistory::read);
 }
 
-LogHistory::~LogHistory()
-{
-    *m_isCancelled = true;
-}
-
 void LogHistory::read()
 {
     m_reading = onWorker(
         this,
-        [files = m_files, outcomes = m_matching.outcomes(), key = m_key, isCancelled = m_isCancelled] {
-            return trailOf(*files, *outcomes, key, *isCancelled).value_or(KeyTrail());
+        [files = m_files, outcomes = m_matching.outcomes(), key = m_key](const StopToken &stop) {
+            return trailOf(*files, *outcomes, key, stop).value_or(KeyTrail());
         },
         [this](KeyTrail trail) {
             m_trail = std::move(trail);

@@ -8,7 +8,6 @@
 #include <QObject>
 #include <QStringList>
 
-#include <atomic>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -26,7 +25,6 @@ class LogHistory final : public QObject
 
 public:
     LogHistory(std::shared_ptr<const MemberFiles> files, OutcomeMatching &matching, QByteArray key);
-    ~LogHistory() override;
 
     [[nodiscard]] bool isFinished() const { return m_isFinished; }
     /// Returns `stored` with each version linked to its WAL request, and the other requests in between.
@@ -53,7 +51,6 @@ private:
     const std::shared_ptr<const MemberFiles> m_files;
     OutcomeMatching &m_matching;
     const QByteArray m_key;
-    const std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     KeyTrail m_trail;
     bool m_isFinished = false;
     Call<void> m_reading;

@@ -58,13 +58,13 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
     connect(&Apps::of(keys), &Apps::installationsChanged, this, &AppPanel::chooseTable);
     connect(m_filter, &QueryField::queryChanged, this, [this] {
         m_source.filter = m_filter->interpretedQuery();
-        cancelBuild();
+        m_building.cancel();
         rebuildTable();
     });
     // Do not rebuild during a cell edit, so that the edit is based on the row that the user saw.
     connect(m_view, &TableView::editingChanged, this, [this](bool isEditing) {
         m_isEditing = isEditing;
-        isEditing ? cancelBuild() : rebuildTable();
+        isEditing ? m_building.cancel() : rebuildTable();
     });
     connect(m_view, &TableView::linkClicked, this, &AppPanel::goToLinkTarget, Qt::QueuedConnection);
     connect(m_view, &TableView::linkRequested, this, &AppPanel::openCurrentLink);
@@ -88,7 +88,7 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
 
 AppPanel::~AppPanel()
 {
-    cancelBuild();
+    m_building.cancel();
 }
 
 void AppPanel::buildLayout()
@@ -162,7 +162,7 @@ void AppPanel::chooseTable()
     if (std::exchange(m_app, app) != app || type != m_source.type || !type) {
         m_message->dismiss();
         m_view->commitCell();
-        cancelBuild();
+        m_building.cancel();
         m_source = {.type = type, .folder = m_source.folder};
         m_model->setTable(std::make_shared<const AppTable>());
         m_filter->clear();
@@ -196,12 +196,6 @@ void AppPanel::hideEvent(QHideEvent *)
         std::exchange(m_reader, nullptr)->disconnect(this);
 }
 
-void AppPanel::cancelBuild()
-{
-    m_building.cancel();
-    *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>(false)) = true;
-}
-
 /// Builds the table on a worker. A running build finishes first, or constant changes would never show rows.
 void AppPanel::rebuildTable()
 {
@@ -216,7 +210,7 @@ void AppPanel::rebuildTable()
     source.staged = m_keys.stage().changes();
     source.rules = m_keys.preferences().rules();
     m_building = onWorker(
-        this, [source, isCancelled = m_isCancelled] { return AppTable::of(source, isCancelled); },
+        this, [source](const StopToken &stop) { return AppTable::of(source, stop); },
         [this, isLoading = m_reader->isLoading()](const SharedAppTable &table) {
             m_model->setTable(table);
             showFacts(isLoading);

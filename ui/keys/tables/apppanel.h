@@ -52,7 +52,6 @@ private:
     void chooseTable();
     void connectToReader();
     void rebuildTable();
-    void cancelBuild();
     void showFacts(bool isLoading);
     void request(const QByteArray &path);
     void goToLinkTarget(const QByteArray &target);
@@ -77,7 +76,6 @@ private:
     StagedProblems *m_stagedProblems;
     Call<void> m_building;
     QByteArray m_awaited; // the row to select after the next build
-    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     bool m_isStale = false;
     bool m_isEditing = false;
 };

@@ -12,8 +12,7 @@
 
 namespace etcdscope {
 
-std::vector<ReplayedRow> replayFirstRequests(const RaftLog &log, qint64 lastIndex,
-                                             const std::atomic<bool> &isCancelled)
+std::vector<ReplayedRow> replayFirstRequests(const RaftLog &log, qint64 lastIndex, const StopToken &stop)
 {
     constexpr qint64 maxEntries = 250'000;
     const std::shared_ptr<SnapshotContents> empty = SnapshotContents::create();
@@ -21,7 +20,7 @@ std::vector<ReplayedRow> replayFirstRequests(const RaftLog &log, qint64 lastInde
     ReplayedKeys keys(*empty);
     RequestApplier applier(log, *empty, keys);
     std::vector<ReplayedRow> rows;
-    for (qint64 index = 1; index <= std::min(lastIndex, maxEntries) && !isCancelled; ++index) {
+    for (qint64 index = 1; index <= std::min(lastIndex, maxEntries) && !stop.isStopped(); ++index) {
         const std::optional<qsizetype> row = log.rowOf(index);
         if (!row || log.at(*row).mayBeOverwritten)
             break;

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/analysis/datadir/requestoutcome.h"
+#include "core/base/async/stoptoken.h"
 
-#include <atomic>
 #include <vector>
 
 namespace etcdscope {
@@ -22,6 +22,6 @@ struct ReplayedRow
 /// Stops at an entry whose outcome cannot be known. Also stops after 250,000 entries, because all keys are
 /// held in memory. Blocks.
 [[nodiscard]] std::vector<ReplayedRow> replayFirstRequests(const RaftLog &log, qint64 lastIndex,
-                                                           const std::atomic<bool> &isCancelled);
+                                                           const StopToken &stop);
 
 } // namespace etcdscope

@@ -168,24 +168,24 @@ Problems takeProblems(AppProblems &apps, const QByteArray &key, const Problems &
 }
 
 void addWriteProblems(const Write &write, const Encoding &encoding, const Siblings &siblings,
-                      AppProblems &apps, ProblemReport &report, CheckMode mode)
+                      AppProblems &apps, ProblemReport &report, CheckMode mode, const StopToken &stop)
 {
     const std::optional<QByteArray> previous =
         write.expected ? std::optional(write.expected->value) : std::nullopt;
     Problems problems = takeProblems(
         apps, write.key,
         write.isVerbatim ? Problems()
-                         : validate({write.value, encoding, previous, siblings, {}, mode}).problems);
+                         : validate({write.value, encoding, previous, siblings, {}, mode}, stop).problems);
     if (write.losesExpiry())
         problems += {.kind = Problem::Kind::LostLease};
     report.add(write.key, problems);
 }
 
 void addWriteToReport(const Write &write, const Encoding &encoding, const Siblings &siblings,
-                      AppProblems &apps, ProblemReport &report, CheckMode mode)
+                      AppProblems &apps, ProblemReport &report, CheckMode mode, const StopToken &stop)
 {
-    addWriteProblems(write, encoding, siblings, apps, report, mode);
-    if (write.expected)
+    addWriteProblems(write, encoding, siblings, apps, report, mode, stop);
+    if (write.expected && !stop.isStopped())
         report.changedSecrets += countChangedSecrets(write.expected->value, write.value, encoding);
 }
 
@@ -247,28 +247,24 @@ Call<ProblemReport> validateWrites(KeySpace &keys, std::vector<Write> writes, Ca
     return chained<ProblemReport>(
         chained<std::vector<Entry>>(std::move(apps), &keys, awaitSiblings), &keys,
         [=, &keys](const Result<std::vector<Entry>> &read) {
-            // Cancelling the call frees `wanted`, as only transform() below owns it. That stops the worker.
-            const auto wanted = std::make_shared<bool>();
-            const auto work = [=, isWanted = std::weak_ptr(wanted), entries = *read,
-                               rules = keys.preferences().rules()] {
+            const auto work = [=, entries = *read,
+                               rules = keys.preferences().rules()](const StopToken &stop) {
                 const SiblingsByFolder siblings = siblingsOf(entries, rules, separator);
                 AppProblems ofApps = std::move(*found);
                 ProblemReport report;
                 for (const Write &write : *all) {
-                    if (isWanted.expired())
+                    if (stop.isStopped())
                         break;
                     if (isChecked(write))
                         addWriteToReport(write, rules.ruleOf(write.key).encoding,
                                          siblings.value(folderOfKey(write.key, separator)), ofApps, report,
-                                         mode);
+                                         mode, stop);
                 }
                 for (const auto &[key, problems] : ofApps)
                     report.add(key, key.startsWith(prefix) ? problems : Problems());
                 return report;
             };
-            return onWorker<ProblemReport>(&keys, work).transform([wanted](Result<ProblemReport> report) {
-                return report;
-            });
+            return onWorker<ProblemReport>(&keys, work);
         });
 }
 

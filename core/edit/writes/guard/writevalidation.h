@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/async/call.h"
+#include "core/base/async/stoptoken.h"
 #include "core/edit/writes/guard/appchecker.h"
 #include "core/edit/writes/stage/stagedchange.h"
 #include "core/values/validation/validator.h"
@@ -49,10 +50,12 @@ struct AppCheck
 /// Adds the findings for one write to `report`: validation problems, the key's problems in `apps`, a lost
 /// lease, and the number of changed secrets. Removes the key from `apps`. Call it on a worker.
 void addWriteToReport(const Write &write, const Encoding &encoding, const Siblings &siblings,
-                      AppProblems &apps, ProblemReport &report, CheckMode mode = {});
+                      AppProblems &apps, ProblemReport &report, CheckMode mode = {},
+                      const StopToken &stop = {});
 /// As addWriteToReport(), without counting changed secrets. For a caller that compares the values anyway.
 void addWriteProblems(const Write &write, const Encoding &encoding, const Siblings &siblings,
-                      AppProblems &apps, ProblemReport &report, CheckMode mode = {});
+                      AppProblems &apps, ProblemReport &report, CheckMode mode = {},
+                      const StopToken &stop = {});
 
 /// Validates the writes that change a value, except renames, on a worker. Cancelling stops the worker.
 /// Sibling keys are read for the first 16 folders. The report also gets the problems that `apps` finds in

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/base/threadclock.h"
 #include "core/keys/index/byterange.h"
 #include "core/keys/query/querymatcher.h"
@@ -11,7 +12,6 @@
 #include <QString>
 
 #include <array>
-#include <atomic>
 #include <chrono>
 #include <memory>
 #include <optional>
@@ -29,8 +29,8 @@ namespace etcdscope {
 class MatchBudget final
 {
 public:
-    explicit MatchBudget(std::shared_ptr<std::atomic<bool>> isCancelled)
-        : m_isCancelled(std::move(isCancelled))
+    explicit MatchBudget(StopToken stop)
+        : m_stop(std::move(stop))
     {
     }
 
@@ -53,10 +53,10 @@ public:
     [[nodiscard]] bool allowsAttempts(qsizetype starts);
     /// Like allowsAttempts(), but always checks the time.
     [[nodiscard]] bool hasTimeLeft();
-    [[nodiscard]] bool isCancelled() const { return m_isCancelled && *m_isCancelled; }
+    [[nodiscard]] bool isCancelled() const { return m_stop.isStopped(); }
 
 private:
-    std::shared_ptr<std::atomic<bool>> m_isCancelled;
+    StopToken m_stop;
     qsizetype m_starts = 0; // start positions tried since the clock was last read
     qint64 m_deadline = 0;
     std::chrono::steady_clock::time_point m_earliestEnd; // the budget cannot be spent before this

@@ -28,15 +28,14 @@ bool closes(JsonTokenType type)
 
 } // namespace
 
-RewrittenJson rewriteJson(const QByteArray &json, JsonLayout layout, const std::atomic<bool> *isCancelled)
+RewrittenJson rewriteJson(const QByteArray &json, JsonLayout layout, const StopToken &stop)
 {
     const bool indented = layout == JsonLayout::Indented;
     const qsizetype limit = largestResult(json.size());
     QByteArray result;
     result.reserve(json.size() * (indented ? 3 : 1)); // what is reserved and not used is never touched
     JsonScanner scanner(json);
-    for (auto previous = JsonTokenType::Colon; !(isCancelled && *isCancelled);
-         previous = scanner.token().type) {
+    for (auto previous = JsonTokenType::Colon; !stop.isStopped(); previous = scanner.token().type) {
         const JsonScanner::Event event = scanner.next();
         if (event == JsonScanner::Event::Error)
             return {.error = scanner.error()};

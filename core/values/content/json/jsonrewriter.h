@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/values/content/json/jsonscanner.h"
 
 #include <QByteArray>
 
-#include <atomic>
 #include <optional>
 
 namespace etcdscope {
@@ -22,8 +22,8 @@ struct RewrittenJson
 };
 
 /// Writes a JSON text with other white space. Every token stays byte for byte as it was. A large text belongs
-/// on a worker. Once `isCancelled` is true, the result is only the start of the text.
+/// on a worker. Once `stop` is set, the result is only the start of the text.
 [[nodiscard]] RewrittenJson rewriteJson(const QByteArray &json, JsonLayout layout,
-                                        const std::atomic<bool> *isCancelled = nullptr);
+                                        const StopToken &stop = {});
 
 } // namespace etcdscope

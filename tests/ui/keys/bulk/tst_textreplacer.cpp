@@ -177,7 +177,7 @@ private slots:
             }
             return true;
         };
-        MatchBudget budget(nullptr);
+        MatchBudget budget{StopToken()};
         QVERIFY(budget.hasTimeLeft());
         QThread::msleep(400);
         QVERIFY(budget.hasTimeLeft());

@@ -109,7 +109,7 @@ struct Replay
     Replay &run(const made::Log &log, RecoveryChoice::Apply apply = RecoveryChoice::Apply::All)
     {
         SnapshotProgress progress;
-        if (contents->order.build(progress.isCancelled))
+        if (contents->order.build(progress.stop))
             replay = LogReplay::run(*log.read(), *contents, apply, progress);
         return *this;
     }

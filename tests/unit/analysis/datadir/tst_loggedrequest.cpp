@@ -2,6 +2,7 @@
 #include "core/analysis/datadir/loggedrequest.h"
 #include "core/analysis/datadir/requestfilter.h"
 #include "tests/support/madelog.h"
+#include "tests/support/stoppedtoken.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>
@@ -189,8 +190,7 @@ private slots:
                      {found.tally.encrypted, found.tally.lackingFacts, found.unreadable, progress->rows}),
                  QList<qint64>({1, 0, 1, 14}));
         QCOMPARE(search("@version > 1").value().tally.lackingFacts, 6);
-        progress->isCancelled = true;
-        QVERIFY(!search("a"));
+        QVERIFY(!filterRequests(*log, {Query({.pattern = {QStringLiteral("a")}})}, progress, stoppedToken()));
     }
 };
 

@@ -2,6 +2,7 @@
 #include "core/analysis/datadir/logreplay.h"
 #include "core/analysis/datadir/replay/storedmessage.h"
 #include "tests/support/madelog.h"
+#include "tests/support/stoppedtoken.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/analysis/datadir/madereplay.h"
 #include "tests/unit/analysis/datadir/replayedtext.h"
@@ -252,7 +253,7 @@ private slots:
     void canBeCancelled()
     {
         SnapshotProgress progress;
-        progress.isCancelled = true;
+        progress.stop = stoppedToken();
         QVERIFY(
             !LogReplay::run(*logOf({made::put("a", "1")}).read(), *Replay().contents, Apply::All, progress));
     }

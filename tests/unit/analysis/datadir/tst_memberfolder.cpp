@@ -5,6 +5,7 @@
 #include "core/client/snapshot/packedsnapshot.h"
 #include "core/client/snapshot/snapshotcontents.h"
 #include "tests/support/realmember.h"
+#include "tests/support/stoppedtoken.h"
 #include "tests/unit/client/snapshot/archivefile.h"
 
 #include <QProcess>
@@ -213,7 +214,7 @@ private slots:
         QVERIFY(isWhole(readStoredFiles(m_member->path(), {}, progress)));
         QVERIFY(progress.total > 64'000'000);
         QCOMPARE(progress.done.load(), progress.total.load());
-        progress.isCancelled = true;
+        progress.stop = stoppedToken();
         QCOMPARE(faultOf(readStoredFiles(m_member->path(), {}, progress)), Fault::Cancelled);
     }
 

@@ -4,6 +4,7 @@
 #include "core/base/crc32c.h"
 #include "tests/support/madelog.h"
 #include "tests/support/realmember.h"
+#include "tests/support/stoppedtoken.h"
 #include "tests/support/testclass.h"
 
 #include <QRandomGenerator>
@@ -330,7 +331,7 @@ private slots:
         QVERIFY(!log->dataOf(1));
 
         SnapshotProgress progress;
-        progress.isCancelled = true;
+        progress.stop = stoppedToken();
         QVERIFY(!RaftLog::read({{made.names[0], placeOf(*log, 0).file}}, progress));
     }
 

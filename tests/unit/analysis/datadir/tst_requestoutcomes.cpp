@@ -9,13 +9,13 @@
 #include "tests/support/realmember.h"
 #include "tests/support/seeds.h"
 #include "tests/support/serverfiles.h"
+#include "tests/support/stoppedtoken.h"
 #include "tests/unit/analysis/datadir/tracingclient.h"
 
 #include <QFile>
 #include <QRandomGenerator>
 #include <QTest>
 
-#include <atomic>
 #include <set>
 
 using namespace etcdscope;
@@ -33,7 +33,7 @@ struct MatchedMember
         files = readStoredFiles(path, choice, progress).member;
         if (!files)
             return;
-        outcomes = RequestOutcomes::match(*files, progress.isCancelled);
+        outcomes = RequestOutcomes::match(*files, progress.stop);
         RaftLog::Reader reader(*files->log);
         for (qsizetype row = 0; row < files->log->size(); ++row) {
             const RequestWrites one(*files->log, reader, row);
@@ -44,11 +44,11 @@ struct MatchedMember
 
     [[nodiscard]] RowKeys keysOf(size_t request) const
     {
-        return *keysOfRow(*files, *outcomes, rows.at(request), std::atomic<bool>());
+        return *keysOfRow(*files, *outcomes, rows.at(request), StopToken());
     }
     [[nodiscard]] KeyTrail trail(const QByteArray &key) const
     {
-        return *trailOf(*files, *outcomes, key, std::atomic<bool>());
+        return *trailOf(*files, *outcomes, key, StopToken());
     }
 
     std::shared_ptr<const MemberFiles> files;
@@ -312,7 +312,7 @@ private slots:
         QCOMPARE(trail.steps[3].request, LoggedRequest::Kind::RevokeLease);
         QCOMPARE(trail.steps[3].touch.fate, KeyTouch::Fate::Done);
 
-        const std::atomic<bool> cancelled = true;
+        const StopToken cancelled = stoppedToken();
         QVERIFY(!RequestOutcomes::match(*member.files, cancelled));
         QVERIFY(!trailOf(*member.files, *member.outcomes, "/app/k0", cancelled));
         QVERIFY(!keysOfRow(*member.files, *member.outcomes, member.rows[4], cancelled));

@@ -143,8 +143,8 @@ private slots:
                 readStoredFiles(dataPath(u"recovery/grown-3.5.16-%1.tar.zst"_s.arg(name)),
                                 {.apply = RecoveryChoice::Apply::Agreed}, progress);
             QVERIFY(files.member && !files.member->mayHaveV2Keys && !files.member->isOnlyVoter());
-            const auto alone = SurvivorComparison::of({Survivor::of(*files.member, progress.isCancelled)},
-                                                      progress.isCancelled);
+            const auto alone =
+                SurvivorComparison::of({Survivor::of(*files.member, progress.stop)}, progress.stop);
             QCOMPARE(alone.survivors[0].name, name);
             QCOMPARE(alone.survivors[0].flaw, Survivor::Flaw::None);
             QCOMPARE(alone.missing.size(), 2U);

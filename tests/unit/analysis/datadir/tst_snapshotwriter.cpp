@@ -5,6 +5,7 @@
 #include "tests/support/etcdserver.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/realmember.h"
+#include "tests/support/stoppedtoken.h"
 #include "tests/support/testclass.h"
 
 #include <QDir>
@@ -260,7 +261,7 @@ private Q_SLOTS:
         }
         SnapshotProgress progress;
         const StoredFiles files = readStoredFiles(server.databasePath(), {}, progress);
-        progress.isCancelled = true;
+        progress.stop = stoppedToken();
         QVERIFY(!writeSnapshot(*files.contents, {}, out.filePath(u"b.db"_s), progress));
         QCOMPARE(QDir(out.path()).entryList(QDir::Files | QDir::Hidden), QStringList());
         ETCDSCOPE_SKIP_ON_WINDOWS("there is no limit on the size of files here"); // only the stop was tried

@@ -61,7 +61,7 @@ class TestSurvivors : public QObject
     std::unique_ptr<CopiedMember> m_behind;
     std::unique_ptr<CopiedMember> m_follower;
     std::unique_ptr<CopiedMember> m_leader;
-    const std::atomic<bool> m_never = false;
+    const StopToken m_never = {};
 
 private slots:
     void initTestCase()

@@ -2,6 +2,7 @@
 #include "core/analysis/logs/logdigest.h"
 #include "core/analysis/logs/logfile.h"
 #include "core/analysis/logs/logquote.h"
+#include "core/base/async/stoptoken.h"
 #include "core/text/charset.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/etcdserver.h"
@@ -765,11 +766,12 @@ private Q_SLOTS:
     {
         const QString path = write(u"sparse.log"_s, syncAt(1));
         QVERIFY(QFile::resize(path, qint64(8) << 30));
-        const LogOptions options{.isCancelled = std::make_shared<std::atomic<bool>>(),
+        StopSource source;
+        const LogOptions options{.stop = source.token(),
                                  .bytesRead = std::make_shared<std::atomic<qint64>>()};
         auto reading = std::async(std::launch::async, [&] { return digestOfLogs({path}, options); });
         QTRY_VERIFY(options.bytesRead->load() > 0);
-        *options.isCancelled = true;
+        source.stop();
         const qint64 atCancel = *options.bytesRead;
         const LogDigest digest = reading.get();
         QCOMPARE(digest.files[0].fault.value().cause, TextFault::Cause::Cancelled);

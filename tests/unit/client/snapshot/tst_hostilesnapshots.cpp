@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/client/snapshot/newestkeys.h"
 #include "core/client/snapshot/snapshotreader.h"
+#include "tests/support/stoppedtoken.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/client/snapshot/boltfile.h"
 
@@ -289,7 +290,7 @@ private slots:
     {
         SnapshotContents whole;
         QVERIFY(!read(sound(), whole));
-        SnapshotProgress progress{.isCancelled = true};
+        SnapshotProgress progress{.stop = stoppedToken()};
         QCOMPARE(SnapshotContents().read(m_file.fileName(), progress)->kind, Kind::Cancelled);
         QVERIFY(progress.done <= 2 * B::pageSize && progress.total == sound().size());
     }
@@ -388,7 +389,7 @@ private slots:
         QVERIFY(!faultOf(compacted()));
         SnapshotContents contents;
         contents.facts.choice.salvages = true;
-        SnapshotProgress progress{.isCancelled = true};
+        SnapshotProgress progress{.stop = stoppedToken()};
         QCOMPARE(contents.read(m_file.fileName(), progress)->kind, Kind::Cancelled);
     }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/client/snapshot/keyorder.h"
+#include "tests/support/stoppedtoken.h"
 #include "tests/support/testclass.h"
 
 #include <QRandomGenerator>
@@ -44,7 +45,7 @@ private slots:
                 states[log.size()] = keys;
         }
         KeyOrder order(log);
-        QVERIFY(order.build(false));
+        QVERIFY(order.build({}));
 
         for (const auto &[count, state] : states) {
             QCOMPARE(log.countUpTo(count + 1), count);
@@ -75,7 +76,7 @@ private slots:
     void cancelEndsTheSorting()
     {
         const VersionLog log;
-        QVERIFY(!KeyOrder(log).build(true));
+        QVERIFY(!KeyOrder(log).build(stoppedToken()));
     }
 };
 

@@ -4,6 +4,7 @@
 #include "core/client/snapshot/snapshotcontents.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/shareddata.h"
+#include "tests/support/stoppedtoken.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/client/snapshot/archivefile.h"
 
@@ -196,7 +197,7 @@ private slots:
         write(zstdOf(archiveOf("gnutar", {{"0.wal", QByteArray(20'000'000, '\0')}})));
         QVERIFY(holdsPackedSnapshot(m_path)); // it cannot tell
         SnapshotProgress progress;
-        progress.isCancelled = true;
+        progress.stop = stoppedToken();
         QCOMPARE(SnapshotContents().read(m_path, progress)->kind, Kind::Cancelled);
     }
 

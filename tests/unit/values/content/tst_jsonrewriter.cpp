@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/async/stoptoken.h"
 #include "core/values/content/json/jsonrewriter.h"
 
 #include "tests/support/testclass.h"
@@ -147,12 +148,12 @@ private slots:
         while (text.size() < 3'000'000)
             text += "{\"id\":12345,\"tags\":[\"a\",\"b\"],\"on\":true},";
         text.back() = ']';
-        std::atomic<bool> isCancelled = false;
-        const RewrittenJson indented = rewriteJson(text, JsonLayout::Indented, &isCancelled);
+        StopSource source;
+        const RewrittenJson indented = rewriteJson(text, JsonLayout::Indented, source.token());
         QVERIFY(!indented.error);
         QCOMPARE(rewriteJson(indented.bytes, JsonLayout::Minified).bytes, text);
-        isCancelled = true;
-        QVERIFY(rewriteJson(text, JsonLayout::Indented, &isCancelled).bytes.isEmpty());
+        source.stop();
+        QVERIFY(rewriteJson(text, JsonLayout::Indented, source.token()).bytes.isEmpty());
     }
 
     void deepNestingDoesNotBlowUp()

@@ -56,7 +56,7 @@ void DiffView::compare(const ReviewRows::Source &source)
     m_unfolding.cancel();
     m_source = source;
     m_comparing = onWorker(
-        this, [source] { return ReviewRows::of(source); },
+        this, [source](const StopToken &stop) { return ReviewRows::of(source, stop); },
         [this](const ReviewRows &rows) {
             setRows(m_source, rows);
             emit compared(rows);
@@ -103,7 +103,7 @@ void DiffView::unfold(RowTextView &side, qsizetype line)
         return;
     m_source.lines.unfolded += line;
     m_unfolding = onWorker(
-        this, [source = m_source] { return ReviewRows::of(source); },
+        this, [source = m_source](const StopToken &stop) { return ReviewRows::of(source, stop); },
         [this, &side](const ReviewRows &rows) {
             const int top = side.verticalScrollBar()->value();
             const int current = side.currentRow();

@@ -24,11 +24,15 @@ Difference shownDifference(const ReviewRows::Source &source, const QByteArray &a
 
 } // namespace
 
-ReviewRows ReviewRows::of(const Source &source)
+ReviewRows ReviewRows::of(const Source &source, const StopToken &stop)
 {
     const std::optional<Difference> masked =
         maskedValueDifference(source.before, source.after, source.encoding);
+    if (stop.isStopped())
+        return {};
     const Difference difference = shownDifference(source, source.after, masked);
+    if (stop.isStopped())
+        return {};
     Encoding encoding = source.encoding;
     if (source.showsSecret)
         encoding.secrets = std::make_shared<const SecretRules>(SecretPatterns(), true);
@@ -36,6 +40,8 @@ ReviewRows ReviewRows::of(const Source &source)
     rows.hasSecret = masked.has_value();
     rows.changedSecrets = masked ? masked->changedSecrets : 0;
     rows.summary = ChangeSummary::of(source.before, source.after, encoding, difference);
+    if (stop.isStopped())
+        return {};
     if (masked)
         rows.summary.addRemarksOnChangedSecrets(*masked);
     if (savingUncoversSecret(source.after, source.encoding))

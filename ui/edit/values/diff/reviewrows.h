@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/async/stoptoken.h"
 #include "core/values/content/encoding.h"
 #include "ui/edit/values/diff/changesummary.h"
 #include "ui/widgets/editor/diffrows.h"
@@ -41,7 +42,8 @@ public:
     bool hasSecret = false;
     qsizetype changedSecrets = 0;
 
-    [[nodiscard]] static ReviewRows of(const Source &source);
+    /// Once `stop` is set, the call ends after its current step, and the result is useless.
+    [[nodiscard]] static ReviewRows of(const Source &source, const StopToken &stop = {});
     /// Turns the unified diff in `left` into a side-by-side diff in `left` and `right`.
     void splitSides();
 

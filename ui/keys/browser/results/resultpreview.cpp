@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/browser/results/resultpreview.h"
 
-#include "core/base/async/background.h"
+#include "core/base/async/onworker.h"
 #include "core/edit/writes/keyspace.h"
 #include "core/models/markedtext.h"
 #include "core/values/content/valuetext.h"
@@ -62,11 +62,6 @@ ResultPreview::ResultPreview(KeySpace &keys, QWidget *parent)
     readValue();
 }
 
-ResultPreview::~ResultPreview()
-{
-    *m_isCancelled = true;
-}
-
 void ResultPreview::showCurrentValue(const QByteArray &key, qint64 modRevision, const Query &query)
 {
     const bool isSame = key == m_title->key() && (key.isEmpty() || query.text() == m_query.text());
@@ -90,7 +85,7 @@ void ResultPreview::showCurrentValue(const QByteArray &key, qint64 modRevision, 
 
 void ResultPreview::readValue()
 {
-    *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>(false)) = true;
+    m_findingLines.cancel();
     m_reading.cancel();
     const bool hasKey = !m_title->key().isEmpty();
     m_title->setVisible(hasKey);
@@ -109,18 +104,16 @@ void ResultPreview::readValue()
 
 void ResultPreview::findLines(Entry entry)
 {
-    inBackground(
+    m_findingLines = onWorker(
         this,
-        [entry = std::move(entry), query = m_query, rules = m_keys.preferences().rules(),
-         isCancelled = m_isCancelled] {
-            Lines found{QueryMatcher(query, rules, isCancelled).matchingLines(QueriedKey::of(entry))};
-            if (!*isCancelled)
+        [entry = std::move(entry), query = m_query,
+         rules = m_keys.preferences().rules()](const StopToken &stop) {
+            Lines found{QueryMatcher(query, rules, stop).matchingLines(QueriedKey::of(entry))};
+            if (!stop.isStopped())
                 found.syntax = textOfValue(entry.value, rules.ruleOf(entry.key).encoding).syntax;
             return found;
         },
-        [this, isCancelled = m_isCancelled](Lines found) {
-            if (*isCancelled)
-                return;
+        [this](Lines found) {
             const std::vector<MatchingLine> &lines = found.lines;
             const bool areChosen =
                 std::ranges::any_of(lines, [](const MatchingLine &line) { return !line.marks.empty(); }) ||

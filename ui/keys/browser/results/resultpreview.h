@@ -8,7 +8,6 @@
 
 #include <QWidget>
 
-#include <atomic>
 #include <memory>
 #include <vector>
 
@@ -29,7 +28,6 @@ class ResultPreview final : public QWidget
 
 public:
     ResultPreview(KeySpace &keys, QWidget *parent);
-    ~ResultPreview() override;
 
     /// Reads and shows the value, unless all arguments are unchanged. An empty key clears the pane.
     void showCurrentValue(const QByteArray &key, qint64 modRevision, const Query &query);
@@ -63,7 +61,7 @@ private:
     bool m_isOutdated = false; // the value has changed again while it was read
     Lines m_lines;
     Call<ReadResult> m_reading;
-    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+    Call<void> m_findingLines;
 };
 
 } // namespace etcdscope
