@@ -55,7 +55,7 @@ etcdscope_sanitized_sources(
 etcdscope_sanitized_sources(client/rpc fieldscanner gatewayjson grpcframes gzip hotdecoder status)
 etcdscope_sanitized_sources(
   client/snapshot boltreader keyorder packedreader packedsnapshot packedstream rawfile scratchfile snapshotcontents
-  snapshotreader storedrecords versionlog boltlayout boltsalvager chosenkeys newestkeys salvage snapshotrecords treesurvey)
+  snapshotreader storedrecords versionlog boltlayout boltsalvager newestkeys salvage treesurvey)
 etcdscope_sanitized_sources(store)
 etcdscope_sanitized_sources(text)
 etcdscope_sanitized_sources(analysis/timeline savedtimeline savedvisits)

@@ -9,7 +9,6 @@ etcdscope_module(
   boltsalvager.h
   checkedsnapshot.cpp
   checkedsnapshot.h
-  chosenkeys.cpp
   footprints.cpp
   footprints.h
   keyorder.cpp
@@ -35,7 +34,6 @@ etcdscope_module(
   snapshotfault.h
   snapshotreader.cpp
   snapshotreader.h
-  snapshotrecords.cpp
   snapshotservices.cpp
   snapshotservices.h
   snapshotstreams.cpp

@@ -10,8 +10,14 @@
 #include "core/store/sha256.h"
 #include "core/store/snapshotstream.h"
 
+#include <QtEndian>
+
 #include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <span>
 #include <utility>
+#include <vector>
 
 namespace etcdscope {
 
@@ -155,6 +161,101 @@ SnapshotFault::Content contentOfOtherFile(const RawFile &file)
     return file.size() == 0 ? Empty : FileWindow(file).bytes(0, magic.size()) == magic ? Sqlite : Unknown;
 }
 
+constexpr qint64 recordOverhead = 128; // bytes added per record for its map node and two QByteArray headers
+
+bool decodeMeta(SnapshotFacts &facts, QByteArrayView key, QByteArrayView value)
+{
+    if (key == QByteArrayView("consistent_index") && value.size() == 8)
+        facts.appliedIndex = qFromBigEndian<qint64>(value.data());
+    // scheduledCompactRev counts too, because an unfinished compaction may have removed part of the history.
+    if (key != QByteArrayView("scheduledCompactRev") && key != QByteArrayView("finishedCompactRev"))
+        return true;
+    const std::optional<stored::Revision> at = stored::revision(value);
+    if (at) {
+        facts.compacted = std::max(facts.compacted, Position{at->main});
+        // The store is at least at the compaction revision, even if compacting removed the newest versions.
+        facts.position.value = std::max(facts.position.value, at->main);
+    }
+    return at.has_value();
+}
+
+/// Adds what one item of a bucket says to `contents`. False if the item is damaged.
+bool decodeRecord(SnapshotContents &contents, const QByteArray &bucket, QByteArrayView key,
+                  QByteArrayView value)
+{
+    if (bucket == "lease") {
+        const std::optional<qint64> seconds = stored::grantedTime(value);
+        const qint64 id = key.size() == 8 ? qFromBigEndian<qint64>(key.data()) : 0;
+        if (!seconds || id == 0)
+            return false;
+        contents.leases[id].granted = *seconds;
+    } else if (bucket == "meta") {
+        return decodeMeta(contents.facts, key, value);
+    } else if (bucket == "auth" && key == QByteArrayView("authEnabled")) {
+        contents.accounts.isEnabled = value.startsWith('\1');
+    } else if (bucket == "authUsers") {
+        const std::optional<QByteArrayList> roles = stored::rolesOfUser(value);
+        if (!roles)
+            return false;
+        contents.accounts.users[key.toByteArray()] = *roles;
+    } else if (bucket == "authRoles") {
+        const std::optional<PermissionList> permissions = stored::permissionsOfRole(value);
+        if (!permissions)
+            return false;
+        contents.accounts.roles[key.toByteArray()] = *permissions;
+    } else if (bucket == "members") {
+        const std::optional<Member> member = stored::member(key, value);
+        if (!member)
+            return false;
+        contents.members.push_back(*member);
+    } else if (bucket == "cluster" && key == QByteArrayView("clusterVersion") && value.size() <= 32) {
+        contents.facts.clusterVersion = value.toByteArray();
+    } else if (bucket == "alarm") {
+        const std::optional<Alarm> alarm = stored::alarm(key);
+        if (!alarm)
+            return false;
+        contents.facts.alarms.push_back(*alarm);
+    }
+    return true;
+}
+
+/// For each version in a damaged database, whether it is shown with the certain keys or with the uncertain
+/// keys. If a key is certain now, its versions up to its last uncertain one are shown with neither.
+struct VersionKinds
+{
+    std::vector<bool> isOfCertain;
+    std::vector<bool> isOfUncertain;
+};
+
+/// Also sets `loss.certainKeys` and `loss.uncertainKeys`.
+VersionKinds kindsOfVersions(const VersionLog &log, const KeyOrder &order, DatabaseLoss &loss)
+{
+    std::vector<bool> isCertain(log.size());
+    for (VersionNumber number = 0; number < log.size(); ++number)
+        isCertain[number] = loss.isCertain(log.at(number).modRevision);
+
+    VersionKinds kinds{std::vector<bool>(log.size()), std::vector<bool>(log.size())};
+    loss.certainKeys = loss.uncertainKeys = 0;
+    const std::span<const KeyOrder::Life> lives = order.within(KeyRange::all());
+    bool isKeyCertain = false;
+    bool isCertainSince = false; // this version and all later versions of the key are certain
+    for (size_t i = lives.size(); i-- > 0;) {
+        const auto [number, end] = lives[i];
+        const bool isDelete = log.isDelete(number);
+        const bool isLastOfKey =
+            isDelete ? i + 1 == lives.size() || log.key(lives[i + 1].number) != log.key(number)
+                     : end >= log.size();
+        if (isLastOfKey) {
+            isKeyCertain = isCertainSince = isCertain[number];
+            (isKeyCertain ? loss.certainKeys : loss.uncertainKeys) += isDelete ? 0 : 1;
+        }
+        isCertainSince = isCertainSince && isCertain[number];
+        kinds.isOfCertain[number] = isCertainSince;
+        kinds.isOfUncertain[number] = !isKeyCertain;
+    }
+    return kinds;
+}
+
 } // namespace
 
 std::shared_ptr<SnapshotContents> SnapshotContents::create()
@@ -251,6 +352,62 @@ VersionLog SnapshotContents::takeLog()
     pages.leaves.clear();
     facts.versions = 0;
     return std::exchange(log, {});
+}
+
+bool SnapshotContents::addRecord(const QByteArray &bucket, QByteArrayView key, QByteArrayView value)
+{
+    if (!decodeRecord(*this, bucket, key, value))
+        return false;
+    recordBytes += key.size() + value.size() + recordOverhead;
+    if (recordBytes > maxRecordBytes) {
+        areRecordsComplete = false;
+        return true;
+    }
+    std::map<QByteArray, QByteArray> &items = records[bucket];
+    items.insert_or_assign(items.end(), key.toByteArray(), value.toByteArray());
+    return true;
+}
+
+void SnapshotContents::decodeRecords()
+{
+    leases.clear();
+    accounts = {};
+    accounts.roles.try_emplace(rootName); // the role root can be granted without being created
+    members.clear();
+    facts.alarms.clear();
+    facts.clusterVersion.clear();
+    for (const auto &[bucket, items] : records) {
+        for (const auto &[key, value] : items)
+            decodeRecord(*this, bucket, key, value);
+    }
+    for (VersionNumber number = 0; !leases.empty() && number < log.size(); ++number) {
+        if (const auto lease = leases.find(log.at(number).lease); lease != leases.end())
+            lease->second.versions.push_back(number);
+    }
+}
+
+bool SnapshotContents::keepChosenKeys(SnapshotProgress &progress)
+{
+    using enum RecoveryChoice::Keys;
+    if (!facts.loss)
+        return true;
+    DatabaseLoss &loss = *facts.loss;
+    const VersionKinds kinds = kindsOfVersions(log, order, loss);
+    loss.shown = facts.choice.keys;
+    if (loss.shown == Best)
+        loss.shown = loss.certainKeys == 0 && loss.uncertainKeys > 0 ? Uncertain : Certain;
+    if (loss.shown == Certain && loss.uncertainUpTo > 1)
+        facts.compacted = std::max(facts.compacted, Position{loss.uncertainUpTo});
+
+    const std::vector<bool> &isKept = loss.shown == Certain ? kinds.isOfCertain : kinds.isOfUncertain;
+    if (loss.shown == Both || std::find(isKept.begin(), isKept.end(), false) == isKept.end())
+        return !progress.stop.isStopped();
+    const VersionLog all = takeLog();
+    for (VersionNumber number = 0; number < all.size() && !progress.stop.isStopped(); ++number) {
+        if (isKept[number])
+            append(all.at(number));
+    }
+    return order.build(progress.stop);
 }
 
 } // namespace etcdscope
