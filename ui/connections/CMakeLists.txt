@@ -14,7 +14,6 @@ etcdscope_module(
   connectionsecrets.cpp
   connectionspage.cpp
   connectionspage.h
-  connectionspagelayout.cpp
   environmentchip.cpp
   environmentchip.h
   importdialog.cpp
