@@ -66,7 +66,6 @@ etcdscope_module(
   list/profiledelegate.h
   list/profiletree.cpp
   list/profiletree.h
-  list/profiletreelayout.cpp
   list/profiletreemodel.cpp
   list/profiletreemodel.h
   list/rowstatus.cpp
