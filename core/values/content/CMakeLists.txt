@@ -86,7 +86,6 @@ etcdscope_module(
   encryption/encryption.h
   encryption/encryptionentry.cpp
   encryption/encryptionentry.h
-  encryption/encryptionfile.cpp
   formats/cbor.cpp
   formats/configtext.cpp
   formats/configtext.h
