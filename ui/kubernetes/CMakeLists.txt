@@ -3,7 +3,6 @@ etcdscope_module(
   SOURCES
   advicepage.cpp
   advicepage.h
-  encryptionadvice.cpp
   objectadvice.cpp
   objectadvice.h
   objectcheckpage.cpp
