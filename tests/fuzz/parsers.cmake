@@ -48,7 +48,7 @@ etcdscope_sanitized_sources(
   pastedscript profiledocument profileimport profilejson sshcommand unusedwords)
 etcdscope_sanitized_sources(
   keys/query language/bareliteral fields/catalogsampler language/completion language/exactdecimal fields/fieldcatalog
-  fields/fieldcomparison fields/fieldfinder fields/fieldtree fields/fieldtreejson fields/kubectlcells fields/kubectlcolumns
+  fields/fieldcomparison fields/fieldfinder fields/fieldtree fields/kubectlcells fields/kubectlcolumns
   fields/lenientfields fields/objectfacts language/textescapes matchinglines plaintextsearch queriedvalue query querycells
   language/querycondition querymatcher language/querynumber language/queryparser language/querysyntax querytally
   language/querytext language/querytree language/textpattern textreplacer fields/valuefields)

@@ -1,5 +1,5 @@
 # In a large unit GCC stops inlining Boost's parser, which costs a query 6 % more instructions.
-set_source_files_properties(fields/fieldtreejson.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(fields/fieldtree.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 etcdscope_module(
   OPTIMISATION high
   SOURCES
@@ -57,7 +57,6 @@ etcdscope_module(
   fields/fieldfinder.h
   fields/fieldtree.cpp
   fields/fieldtree.h
-  fields/fieldtreejson.cpp
   fields/kubectlcells.cpp
   fields/kubectlcells.h
   fields/kubectlcolumns.cpp
