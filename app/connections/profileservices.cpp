@@ -43,7 +43,7 @@ ProfileServices::ProfileServices(QSettings &settings)
     , reading(store.load())
 {
     store.follow();
-    connections.forgetEarlier();
+    connections.removal().forgetEarlier();
 }
 
 QString ProfileServices::loadProblem() const

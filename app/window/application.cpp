@@ -94,7 +94,8 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
         profile.separator = m_dialogs->settings().separator;
         m_profiles->connections.create(profile, m_window.get());
     });
-    connect(m_window.get(), &MainWindow::closing, &m_profiles->connections, &Connections::forgetRemoved);
+    connect(m_window.get(), &MainWindow::closing, &m_profiles->connections,
+            [&removal = m_profiles->connections.removal()] { removal.forgetRemoved(); });
     connect(m_window.get(), &MainWindow::themeChosen, this, &Application::chooseTheme);
     m_task = new CommandLineTask(m_commandLine, *m_window, this);
     connect(m_task, &CommandLineTask::startupNavigationBegan, this, &Application::arriving);

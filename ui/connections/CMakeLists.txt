@@ -11,13 +11,16 @@ etcdscope_module(
   connectionfinder.h
   connections.cpp
   connections.h
-  connectionsecrets.cpp
   connectionspage.cpp
   connectionspage.h
   environmentchip.cpp
   environmentchip.h
   importdialog.cpp
   importdialog.h
+  profileremoval.cpp
+  profileremoval.h
+  profileresolver.cpp
+  profileresolver.h
   secretdialog.cpp
   secretdialog.h
   secretinquiry.cpp

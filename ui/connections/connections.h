@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/client/net/endpoints/srvlookup.h"
 #include "core/connections/profiles/profilestore.h"
 #include "core/connections/profiles/secretkeeper.h"
-#include "core/connections/profiles/secretremoval.h"
 #include "core/connections/profiles/sshanswerstore.h"
 #include "core/connections/session/session.h"
 #include "ui/connections/form/formgroup.h"
+#include "ui/connections/profileremoval.h"
+#include "ui/connections/profileresolver.h"
 #include "ui/connections/secretdialog.h"
 
 #include <QHash>
 #include <functional>
-#include <vector>
 
 class QSettings;
 
@@ -24,7 +23,7 @@ struct ProfileImport;
 
 /// Everything that the user can do with saved connections: create, edit, remove, test and open them. Other
 /// parts of the program use it too, and pass the window over which forms and questions are shown. There is
-/// one object for the whole run. Removed connections can be restored until others are removed.
+/// one object for the whole run.
 class Connections final : public QObject
 {
     Q_OBJECT
@@ -33,19 +32,19 @@ class Connections final : public QObject
 public:
     using WithSecrets = std::function<void(const Profile &, const ProfileSecrets &)>;
 
-    /// Everything is borrowed and must outlive this object. SecretRemoval uses `settings`. If `resolver` is
-    /// null, the system's name servers are asked. The destructor makes the last removal final.
+    /// Everything is borrowed and must outlive this object. `settings` is for ProfileRemoval, and
+    /// `resolver` for ProfileResolver.
     Connections(ProfileStore &store, SecretKeeper &secrets, QSettings *settings = nullptr,
                 SrvResolver *resolver = nullptr, QObject *parent = nullptr);
-    ~Connections() override;
 
     [[nodiscard]] ProfileStore &store() { return m_store; }
+    [[nodiscard]] ProfileRemoval &removal() { return m_removal; }
 
     /// Opens a connection: finds the secrets, or asks the user for them, and then emits sessionRequested().
     /// Does nothing when there is no such connection.
     void open(const QUuid &id, QWidget *window);
     /// Like prepare(), if the user has not asked for the connection just now: calls `needsUser` instead of
-    /// showing a dialog or letting the keychain prompt. For `refuse`, see resolve().
+    /// showing a dialog or letting the keychain prompt. For `refuse`, see ProfileResolver.
     void prepareUnasked(const Profile &profile, const std::function<void(const SessionSettings &)> &proceed,
                         const std::function<void()> &needsUser,
                         const std::function<void(const QString &)> &refuse = {});
@@ -88,16 +87,6 @@ public:
     /// Lets the user import connections from addresses, flags, variables or a file.
     ImportDialog *import(QWidget *window);
 
-    /// Removes connections, and folders with their contents.
-    void remove(const QList<QUuid> &ids, const QList<QStringList> &folders);
-    /// Restores what the last remove() removed.
-    void undoRemove();
-    /// Makes the last remove() final, and deletes the secrets of the removed connections.
-    void forgetRemoved();
-    /// Deletes the secrets that earlier runs of the program could not delete. Call it once the store is
-    /// loaded.
-    void forgetEarlier();
-
 signals:
     void sessionRequested(const etcdscope::SessionSettings &settings);
     /// The user saved a new or changed connection in a form.
@@ -136,25 +125,13 @@ private:
     void testProfile(const Profile &profile, const ProfileSecrets &typed, QWidget *window, ProfileForm *form);
     void showTest(const SessionSettings &settings, const Profile &profile, QWidget *window,
                   ProfileForm *form);
-    /// Makes the settings for a session. Asks DNS first, if the profile has an SRV domain. A problem goes to
-    /// `refuse`, or without that to problemFound().
-    void resolve(const Profile &profile, const ProfileSecrets &secrets,
-                 const std::function<void(const SessionSettings &)> &proceed,
-                 const std::function<void(const QString &)> &refuse = {});
-    void settle(const Profile &profile, const ProfileSecrets &secrets,
-                const std::function<void(const SessionSettings &)> &proceed,
-                const std::function<void(const QString &)> &refuse);
 
     ProfileStore &m_store;
     SecretKeeper &m_secrets;
-    QList<ProfileStore::Removed> m_removed;
-    QList<QStringList> m_removedFolders;
     /// The remembered answers with which ssh has logged in for sessions without a saved connection, by host.
     QHash<QString, SshAnswerStore::Changes> m_sshLogins;
-    SecretRemoval m_removal;
-    DnsSrvResolver m_systemResolver;
-    SrvResolver &m_resolver;
-    std::vector<Call<SrvEndpoints>> m_lookUps;
+    ProfileRemoval m_removal;
+    ProfileResolver m_resolver;
 };
 
 } // namespace etcdscope

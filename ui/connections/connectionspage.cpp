@@ -415,13 +415,13 @@ void ConnectionsPage::remove()
     const int count = int(profiles.size() + folders.size());
     const auto one =
         folders.isEmpty() && count == 1 ? m_connections.store().profile(profiles.first()) : std::nullopt;
-    m_connections.remove(profiles, folders);
+    m_connections.removal().remove(profiles, folders);
     m_message->showMessage(Severity::Note, one ? tr("%1 was deleted.", "a connection").arg(profileTitle(*one))
                                                : tr("%n deleted.", "connections and folders", count));
     connect(m_message->addButton(tr("&Undo"), QStringLiteral("connections.undo")), &QPushButton::clicked,
             this, [this] {
                 m_message->dismiss();
-                m_connections.undoRemove();
+                m_connections.removal().undoRemove();
             });
     m_tree->setFocus();
 }

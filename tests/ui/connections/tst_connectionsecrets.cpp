@@ -311,7 +311,7 @@ void TestConnectionSecrets::secretsOfTheLastDeletionGoAtTheNextStart()
     QVERIFY(write(keychain.secrets, id, SecretKind::Password, typedPassword));
     {
         Connections connections(m_data->store, keeper, &settings);
-        connections.remove({id}, {});
+        connections.removal().remove({id}, {});
     } // and nobody runs the event loop any more
     QCoreApplication::sendPostedEvents();
     QCOMPARE(read(keychain.secrets, id, SecretKind::Password), typedPassword);
@@ -320,7 +320,7 @@ void TestConnectionSecrets::secretsOfTheLastDeletionGoAtTheNextStart()
     QVERIFY(file.open(QIODevice::ReadOnly) && !file.readAll().contains(typedPassword.toUtf8()));
 
     Connections next(m_data->store, keeper, &settings);
-    next.forgetEarlier();
+    next.removal().forgetEarlier();
     QTRY_VERIFY(!read(keychain.secrets, id, SecretKind::Password));
     QTRY_VERIFY(settings.allKeys().isEmpty()); // and it is noted no more
 }
@@ -334,12 +334,12 @@ void TestConnectionSecrets::secretsOfWhatWasPutBackStay()
     QVERIFY(write(keychain.secrets, id, SecretKind::Password, typedPassword));
     {
         Connections connections(m_data->store, keeper, &settings);
-        connections.remove({id}, {});
-        connections.undoRemove();
+        connections.removal().remove({id}, {});
+        connections.removal().undoRemove();
     }
     QVERIFY(m_data->store.profile(id));
     Connections next(m_data->store, keeper, &settings);
-    next.forgetEarlier();
+    next.removal().forgetEarlier();
     QVERIFY(settings.allKeys().isEmpty());
     QCOMPARE(read(keychain.secrets, id, SecretKind::Password), typedPassword);
 }

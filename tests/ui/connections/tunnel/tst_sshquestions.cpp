@@ -348,8 +348,8 @@ void TestSshQuestions::aSavedAnswerIsForOneWayOnly()
         QVERIFY(awaitQuestion());
     }
     QCOMPARE(contents("answers"), u"right\n"_s);
-    m_saved->connections.remove({m_profile.id}, {});
-    m_saved->connections.forgetRemoved();
+    m_saved->connections.removal().remove({m_profile.id}, {});
+    m_saved->connections.removal().forgetRemoved();
     QTRY_COMPARE(keychain(), QString());
 }
 
