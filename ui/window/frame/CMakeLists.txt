@@ -19,6 +19,8 @@ etcdscope_module(
   editoractions.h
   endpointlearning.cpp
   endpointlearning.h
+  focusactions.cpp
+  focusactions.h
   joblabel.cpp
   joblabel.h
   keyboardkeeper.cpp
@@ -30,6 +32,7 @@ etcdscope_module(
   lockbutton.cpp
   lockbutton.h
   mainmenus.cpp
+  mainmenus.h
   mainwindow.cpp
   mainwindow.h
   messagestack.cpp
@@ -64,6 +67,8 @@ etcdscope_module(
   startpage.h
   statusline.cpp
   statusline.h
+  tabpagekeys.cpp
+  tabpagekeys.h
   unsavededits.cpp
   unsavededits.h
   v2actions.cpp

@@ -4,13 +4,18 @@
 #include "core/connections/session/session.h"
 #include "core/connections/session/signedout.h"
 #include "ui/widgets/accessibility/accessibility.h"
+#include "ui/widgets/accessibility/systemkeys.h"
 #include "ui/widgets/layout/layouts.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/style/glyphs.h"
+#include "ui/window/frame/aboutdialog.h"
 #include "ui/window/frame/alertbutton.h"
 #include "ui/window/frame/commandpalette.h"
+#include "ui/window/frame/editoractions.h"
+#include "ui/window/frame/focusactions.h"
 #include "ui/window/frame/keyboardkeeper.h"
 #include "ui/window/frame/lockbutton.h"
+#include "ui/window/frame/mainmenus.h"
 #include "ui/window/frame/messagestack.h"
 #include "ui/window/frame/restoredpage.h"
 #include "ui/window/frame/sessionstatus.h"
@@ -19,22 +24,28 @@
 #include "ui/window/frame/sessionview.h"
 #include "ui/window/frame/shortcutdialog.h"
 #include "ui/window/frame/startpage.h"
+#include "ui/window/frame/tabpagekeys.h"
+#include "ui/workspace/menusection.h"
 #include "ui/workspace/opentabs.h"
 #include "ui/workspace/workspace.h"
 
 #include <QActionGroup>
-#include <QApplication>
 #include <QBoxLayout>
 #include <QCloseEvent>
+#include <QContextMenuEvent>
+#include <QCoreApplication>
+#include <QMenu>
 #include <QMenuBar>
 #include <QScreen>
 #include <QSettings>
+#include <QShortcut>
 #include <QTabBar>
 #include <QTabWidget>
 #include <QToolButton>
 
 #include <algorithm>
-#include <map>
+#include <array>
+#include <tuple>
 #include <utility>
 
 namespace etcdscope {
@@ -42,11 +53,7 @@ namespace etcdscope {
 namespace {
 
 constexpr int layoutVersion = 1;
-
-TabEnd &tabEnd(const SessionTabs &tabs, int index)
-{
-    return *static_cast<TabEnd *>(tabs.bar().tabButton(index, QTabBar::RightSide));
-}
+constexpr QLatin1String restoreSetting("window/restoreSessions");
 
 } // namespace
 
@@ -141,9 +148,9 @@ SessionView *MainWindow::insertView(int place, SessionView *view)
 {
     view->showWorkspace(view->currentWorkspace()); // a snapshot may have no page yet
     m_tabs->insertTab(place, view, withPlainAmpersands(view->name()));
-    addMark(view, view->session().settings().environment);
-    addCloseButton(view);
-    connect(&tabEnd(*m_tabs, m_tabs->indexOf(view)).alertButton(), &AlertButton::clicked, view, [this, view] {
+    m_tabs->addMark(view, view->session().settings().environment);
+    m_tabs->addCloseButton(view);
+    connect(&m_tabs->alertButton(view), &AlertButton::clicked, view, [this, view] {
         m_tabs->setCurrentWidget(view);
         if (isSignedOut(view->session()))
             emit view->loginRequested();
@@ -160,16 +167,16 @@ RestoredPage *MainWindow::addRestored(const QString &name, const Environment &en
     auto *page = new RestoredPage(name, m_tabs);
     const QSignalBlocker quiet(m_tabs); // one that is the first is no more shown than the others
     m_tabs->addTab(page, withPlainAmpersands(name));
-    addMark(page, environment);
+    m_tabs->addMark(page, environment);
     m_tabs->bar().setAccessibleTabName(m_tabs->indexOf(page), tabText(name, environment));
-    addCloseButton(page);
+    m_tabs->addCloseButton(page);
     return page;
 }
 
 void MainWindow::addPage(QWidget *page, const QString &title)
 {
     m_tabs->addTab(page, withPlainAmpersands(title));
-    addCloseButton(page);
+    m_tabs->addCloseButton(page);
     m_tabs->setCurrentWidget(page);
     if (m_startPage)
         removeTab(m_startPage);
@@ -200,7 +207,7 @@ StartPage *MainWindow::showStartPage()
     if (!m_startPage) {
         m_startPage = new StartPage(m_tabs);
         m_tabs->addTab(m_startPage, tr("Start", "the tab of the start page"));
-        addCloseButton(m_startPage);
+        m_tabs->addCloseButton(m_startPage);
         connect(m_startPage, &StartPage::openRequested, this, &MainWindow::openRequested);
         connect(m_startPage, &StartPage::playgroundRequested, this, &MainWindow::playgroundRequested);
         connect(m_startPage, &StartPage::playgroundCancelled, this, &MainWindow::playgroundCancelled);
@@ -285,6 +292,7 @@ void MainWindow::buildTabs()
     m_tabs->setCornerWidget(m_corner, Qt::TopRightCorner);
     setCentralWidget(m_tabs);
     connect(m_tabs, &QTabWidget::currentChanged, this, &MainWindow::tabChanged);
+    connect(m_tabs, &SessionTabs::closeRequested, this, &MainWindow::closeTab);
     connect(&m_tabs->bar(), &QTabBar::tabCloseRequested, this, &MainWindow::closeTab);
     connect(&m_tabs->bar(), &SessionTabBar::menuRequested, this, &MainWindow::showTabMenu);
     connect(&m_tabs->bar(), &SessionTabBar::keysDraggedOver, this, [this] {
@@ -399,48 +407,10 @@ void MainWindow::tabChanged()
 
 void MainWindow::updateTab(SessionView *view)
 {
-    const int index = m_tabs->indexOf(view);
-    if (index < 0)
+    if (m_tabs->indexOf(view) < 0)
         return;
-    const Alert alert = isSignedOut(view->session()) ? Alert{.severity = Severity::Critical,
-                                                             .word = tr("Signed out"),
-                                                             .summary = view->summary().detail,
-                                                             .detail = view->summary().detail}
-                                                     : view->summary().alert;
-    static_cast<TabMark *>(m_tabs->bar().tabButton(index, QTabBar::LeftSide))
-        ->setState(view->summary().level, alert.severity);
-    const bool isResized = tabEnd(*m_tabs, index).setAlert(alert);
-    const QString name = view->name();
-    const QString label = withPlainAmpersands(name);
-    if (m_tabs->tabText(index) != label || isResized) { // compared, because a new text lays out all tabs
-        m_tabs->setTabText(index, label);
-        nameCloseButton(index);
-    }
-    m_tabs->bar().setAccessibleTabName(index, tabText(name, view->session().settings().environment));
-    const QString state = tr("%1: %2", "a session and its state").arg(name, view->summary().state);
-    m_tabs->setTabToolTip(index, plainToolTip(alert ? state + u'\n' + alert.summary : state));
+    m_tabs->updateSession(*view);
     updateTitle();
-}
-
-void MainWindow::addMark(QWidget *tab, const Environment &environment)
-{
-    m_tabs->bar().setTabButton(m_tabs->indexOf(tab), QTabBar::LeftSide,
-                               new TabMark(environment, &m_tabs->bar()));
-}
-
-void MainWindow::addCloseButton(QWidget *tab)
-{
-    auto *const end = new TabEnd(m_tabs->tabBar());
-    connect(&end->closeButton(), &QToolButton::clicked, tab, [this, tab] { closeTab(m_tabs->indexOf(tab)); });
-    m_tabs->tabBar()->setTabButton(m_tabs->indexOf(tab), QTabBar::RightSide, end);
-    nameCloseButton(m_tabs->indexOf(tab));
-}
-
-void MainWindow::nameCloseButton(int index)
-{
-    QToolButton *const button = &tabEnd(*m_tabs, index).closeButton();
-    button->setAccessibleName(tr("Close %1", "a tab").arg(withoutMnemonic(m_tabs->tabText(index))));
-    button->setToolTip(plainToolTip(button->accessibleName()));
 }
 
 void MainWindow::updateTitle()
@@ -491,38 +461,9 @@ void MainWindow::revealFinder(const Finder *finder)
 
 void MainWindow::openShortcuts()
 {
-    resetUndoAction(SharedCommand::Undo);
-    resetUndoAction(SharedCommand::Redo);
+    m_focusActions->resetUndoAndRedo();
     auto *sheet = new ShortcutDialog(reachableActions(), this);
     sheet->open();
-}
-
-QList<QAction *> MainWindow::reachableActions() const
-{
-    QList<QAction *> found;
-    QHash<QByteArray, qsizetype> places; // in `found`, by id
-    const QWidget *current = m_tabs->currentWidget();
-    const auto *view = currentSession();
-    const auto actions = m_actions.actions();
-    for (QAction *action : actions) {
-        const auto *owner = qobject_cast<QWidget *>(action->parent());
-        const bool here = owner == this || (current && (owner == current || current->isAncestorOf(owner)));
-        // Two key spaces have the same actions: those of the open one are meant. The log can be shown twice
-        // with the same actions: those on the screen are meant.
-        if (!here || (view && !view->isInFront(*owner)))
-            continue;
-        if (const qsizetype place = places.value(ActionRegistry::idOf(action), -1); place < 0) {
-            places.insert(ActionRegistry::idOf(action), found.size());
-            found.append(action);
-        } else if (found[place]->parent() == this || owner->isVisible()) {
-            found[place] = action; // a tab's action also takes the place of the window's
-        }
-    }
-    std::multimap<MenuSection, QAction *> inMenuOrder; // sorting would look each section up many times
-    for (QAction *action : std::as_const(found))
-        inMenuOrder.emplace(ActionRegistry::sectionOf(action), action);
-    std::ranges::transform(inMenuOrder, found.begin(), [](const auto &entry) { return entry.second; });
-    return found;
 }
 
 void MainWindow::saveLayout()
@@ -546,6 +487,182 @@ void MainWindow::restoreWindow()
 void MainWindow::confirmLoss(const QList<SessionView *> &views, const std::function<void()> &proceed)
 {
     etcdscope::confirmLoss(this, views, proceed);
+}
+
+void MainWindow::buildMenus()
+{
+    m_menus = new MainMenus(*menuBar(), this);
+    connect(m_menus, &MainMenus::aboutToShow, this, [this] {
+        prepareActions();
+        fillMenus();
+    });
+    addFileActions();
+    m_focusActions = new FocusActions(*this, *m_tabs, m_actions);
+    m_editorActions = new EditorActions(*this, m_actions, m_settings);
+    addViewActions();
+    addHelpActions();
+    addContextMenuKey();
+}
+
+void MainWindow::showTabMenu(int index, const QPoint &globalPosition)
+{
+    QWidget *const tab = m_tabs->widget(index);
+    auto *const menu = new QMenu(this);
+    menu->setObjectName(QStringLiteral("connectionTabMenu"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setToolTipsVisible(true);
+    if (auto *const view = qobject_cast<SessionView *>(tab)) {
+        m_tabs->setCurrentWidget(view); // its commands ask and answer there
+        menu->addActions(view->tabActions());
+        menu->addSeparator();
+    }
+    QAction *const closeAction =
+        menu->addAction(tr("&Close"), tab, [this, tab] { closeTab(m_tabs->indexOf(tab)); });
+    closeAction->setEnabled(tab != m_startPage || m_tabs->count() > 1);
+    menu->popup(globalPosition);
+}
+
+void MainWindow::addFileActions()
+{
+    const auto add = [this](const char *id, const QString &text, MenuSection section,
+                            const QKeySequence &keys = {}) {
+        return addWindowAction(id, text, tr("File"), section, keys);
+    };
+    // The start page has its own action with this id, and with Ctrl+N, which makes a key in other tabs.
+    QAction *create = add("connections.create", tr("&New Connection…"), MenuSection::Open);
+    QAction *open = add("file.open", tr("&Open Connection…"), MenuSection::Open, Qt::CTRL | Qt::Key_O);
+    QAction *file =
+        add("file.openFile", tr("Open &File…"), MenuSection::OpenFile, Qt::CTRL | Qt::SHIFT | Qt::Key_O);
+    QAction *playground = add("file.playground", tr("Open &Playground"), MenuSection::Playground);
+    QAction *closeTab = m_actions.add(this, {.id = "file.closeTab",
+                                             .text = tr("Close Connec&tion"),
+                                             .group = tr("File"),
+                                             .shortcuts = {Qt::CTRL | Qt::SHIFT | Qt::Key_W},
+                                             .context = Qt::WindowShortcut,
+                                             .section = MenuSection::CloseConnection,
+                                             .terms = {tr("Close Tab")}});
+    closeTab->setAutoRepeat(false);
+    auto *const closeKey = new QShortcut(this);
+    closeKey->setKeys({Qt::CTRL | Qt::Key_W, Qt::CTRL | Qt::Key_F4});
+    closeKey->setAutoRepeat(false); // a key that is held down must not run through to the connection
+    connect(closeKey, &QShortcut::activated, this, &MainWindow::closeKeyOrTab);
+    // As in a browser. On the start page, Ctrl+T tests a connection.
+    auto *const newTab = new QShortcut(Qt::CTRL | Qt::Key_T, this);
+    newTab->setEnabled(false);
+    connect(this, &MainWindow::tabsChanged, newTab,
+            [this, newTab] { newTab->setEnabled(currentSession() != nullptr); });
+    connect(newTab, &QShortcut::activated, open, &QAction::trigger);
+    // Settings has a check box for this one, so it is in no menu.
+    m_restores = add("file.restoreSessions", tr("&Restore Tabs at Startup"), MenuSection::Other);
+    m_restores->setCheckable(true);
+    m_restores->setChecked(m_settings.value(restoreSetting, true).toBool());
+    connect(m_restores, &QAction::toggled, this,
+            [this](bool restores) { m_settings.setValue(restoreSetting, restores); });
+    QAction *quit = add("file.quit", tr("&Quit"), MenuSection::Quit, Qt::CTRL | Qt::Key_Q);
+    quit->setMenuRole(QAction::QuitRole);
+    connect(create, &QAction::triggered, this, &MainWindow::newConnectionRequested);
+    connect(open, &QAction::triggered, this, &MainWindow::showStartPage);
+    connect(file, &QAction::triggered, this, &MainWindow::fileRequested);
+    connect(playground, &QAction::triggered, this, [this] {
+        showStartPage();
+        emit playgroundRequested();
+    });
+    connect(closeTab, &QAction::triggered, this, [this] { this->closeTab(m_tabs->currentIndex()); });
+    connect(quit, &QAction::triggered, this, &QWidget::close);
+
+    QToolButton &addTab = m_tabs->addButton();
+    addTab.setObjectName(QStringLiteral("window.addTab"));
+    addTab.setAccessibleName(tr("Open Connection…"));
+    addTab.setToolTip(open->toolTip());
+    connect(&addTab, &QToolButton::clicked, open, &QAction::trigger);
+}
+
+void MainWindow::addViewActions()
+{
+    const auto add = [this](const char *id, const QString &text, const QKeySequence &keys) {
+        return addWindowAction(id, text, tr("View"), MenuSection::OtherTab, keys);
+    };
+    QAction *next = add("view.nextTab", tr("&Next Tab"), systemkeys::nextTab);
+    QAction *previous = add("view.previousTab", tr("&Previous Tab"), systemkeys::previousTab);
+    connect(next, &QAction::triggered, this, [this] { stepTab(1); });
+    connect(previous, &QAction::triggered, this, [this] { stepTab(-1); });
+    new TabPageKeys(*this, *m_tabs, *next, *previous);
+
+    m_themes = new QActionGroup(this);
+    const std::array<std::tuple<const char *, QString, ThemeChoice>, 4> choices{{
+        {"view.theme.automatic", tr("&Automatic"), ThemeChoice::Automatic},
+        {"view.theme.light", tr("&Light"), ThemeChoice::Light},
+        {"view.theme.dark", tr("&Dark"), ThemeChoice::Dark},
+        {"view.theme.system", tr("&System Colors"), ThemeChoice::System},
+    }};
+    for (const auto &[id, text, theme] : choices) {
+        QAction *action = addWindowAction(id, text, tr("View"), MenuSection::Theme, {});
+        action->setCheckable(true);
+        action->setData(int(theme));
+        m_themes->addAction(action);
+    }
+    connect(m_themes, &QActionGroup::triggered, this,
+            [this](const QAction *action) { emit themeChosen(ThemeChoice(action->data().toInt())); });
+}
+
+void MainWindow::addHelpActions()
+{
+    const auto add = [this](const char *id, const QString &text, MenuSection section,
+                            const QKeySequence &keys = {}) {
+        return addWindowAction(id, text, tr("Help"), section, keys);
+    };
+    QAction *palette = add("help.palette", tr("Command &Palette"), MenuSection::Help, Qt::CTRL | Qt::Key_K);
+    palette->setShortcuts({palette->shortcut(), Qt::CTRL | Qt::Key_P, Qt::CTRL | Qt::SHIFT | Qt::Key_P});
+    QAction *shortcuts = add("help.shortcuts", tr("&Shortcuts"), MenuSection::Help, Qt::CTRL | Qt::Key_Slash);
+    QAction *about = add("help.about", tr("&About Etcdscope"), MenuSection::About);
+    about->setMenuRole(QAction::AboutRole);
+    connect(palette, &QAction::triggered, this, &MainWindow::openPalette);
+    connect(shortcuts, &QAction::triggered, this, &MainWindow::openShortcuts);
+    connect(about, &QAction::triggered, this, [this] { (new AboutDialog(this))->open(); });
+}
+
+QAction *MainWindow::addWindowAction(const char *id, const QString &text, const QString &group,
+                                     MenuSection section, const QKeySequence &keys)
+{
+    return m_actions.add(this, {.id = id,
+                                .text = text,
+                                .group = group,
+                                .shortcuts = keys.isEmpty() ? QList<QKeySequence>() : QList{keys},
+                                .context = Qt::WindowShortcut,
+                                .section = section});
+}
+
+/// Shift+F10 does what the Menu key does. Only Windows provides that by itself.
+void MainWindow::addContextMenuKey()
+{
+#ifndef Q_OS_WIN
+    connect(new QShortcut(Qt::SHIFT | Qt::Key_F10, this), &QShortcut::activated, this, [this] {
+        QWidget *const focus = focusWidget();
+        if (!focus)
+            return;
+        const QPoint place = focus->inputMethodQuery(Qt::ImCursorRectangle).toRect().center();
+        QContextMenuEvent event(QContextMenuEvent::Keyboard, place, focus->mapToGlobal(place));
+        QCoreApplication::sendEvent(focus, &event);
+    });
+#endif
+}
+
+/// Call this before the actions are shown.
+void MainWindow::prepareActions()
+{
+    m_actions.prepareListing();
+    m_editorActions->updateAvailability();
+    m_focusActions->updateAvailability();
+}
+
+QList<QAction *> MainWindow::reachableActions() const
+{
+    return actionsReachableFrom(currentTab(), *this, m_actions);
+}
+
+void MainWindow::fillMenus()
+{
+    m_menus->fill(reachableActions());
 }
 
 } // namespace etcdscope

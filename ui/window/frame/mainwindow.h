@@ -5,7 +5,6 @@
 #include "ui/text/themechoice.h"
 #include "ui/window/frame/closing.h"
 #include "ui/workspace/actionregistry.h"
-#include "ui/workspace/commandoffer.h"
 #include "ui/workspace/workspacespec.h"
 
 #include <QAction>
@@ -13,11 +12,9 @@
 #include <QPointer>
 
 #include <memory>
-#include <optional>
 #include <vector>
 
 class QActionGroup;
-class QMenu;
 class QSettings;
 
 namespace etcdscope {
@@ -25,7 +22,9 @@ namespace etcdscope {
 class CommandPalette;
 class EditorActions;
 class Finder;
+class FocusActions;
 class LockButton;
+class MainMenus;
 class OpenTabs;
 class RestoredPage;
 class SessionTabs;
@@ -116,18 +115,10 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    struct FilledMenu
-    {
-        MainMenu id;
-        QMenu *menu;
-        QList<QPointer<QAction>> actions;
-    };
-
     void buildTabs();
     void followOpenTabs();
     void buildMenus();
     void addFileActions();
-    void addEditActions();
     void addViewActions();
     void addHelpActions();
     QAction *addWindowAction(const char *id, const QString &text, const QString &group, MenuSection section,
@@ -136,20 +127,12 @@ private:
     void addContextMenuKey();
     void showTabMenu(int index, const QPoint &globalPosition);
     void prepareActions();
-    [[nodiscard]] QWidget *focusBehindMenu() const;
-    [[nodiscard]] std::optional<CommandOffer> undoOfferAtFocus(SharedCommand command) const;
-    void updateUndoAction(SharedCommand command);
-    void resetUndoAction(SharedCommand command);
-    void pressAtFocus(const QKeySequence &keys);
     void closeTab(int index);
     void closeKeyOrTab();
     SessionView *insertView(int place, SessionView *view);
     void removeTab(QWidget *tab);
     void tabChanged();
     void updateTab(SessionView *view);
-    void addMark(QWidget *tab, const Environment &environment);
-    void addCloseButton(QWidget *tab);
-    void nameCloseButton(int index);
     void updateTitle();
     void stepTab(int step);
     void openPalette();
@@ -169,15 +152,11 @@ private:
     CommandPalette *m_palette;
     QList<Finder *> m_finders;
     QPointer<StartPage> m_startPage;
-    std::vector<FilledMenu> m_menus;
+    MainMenus *m_menus = nullptr;
+    FocusActions *m_focusActions = nullptr;
     EditorActions *m_editorActions = nullptr;
     QActionGroup *m_themes = nullptr;
     QAction *m_restores = nullptr;
-    QAction *m_undo = nullptr;
-    QAction *m_redo = nullptr;
-    QAction *m_cut = nullptr;
-    QAction *m_paste = nullptr;
-    QPointer<QWidget> m_beforeMenu; // had the keyboard before the menu bar
     bool m_mayClose = false;
 };
 

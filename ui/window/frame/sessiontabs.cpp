@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/frame/sessiontabs.h"
 
+#include "core/connections/session/session.h"
+#include "core/connections/session/signedout.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/widgets/style/flatstyle.h"
 #include "ui/widgets/style/glyphs.h"
+#include "ui/window/frame/sessiontab.h"
+#include "ui/window/frame/sessionview.h"
 #include "ui/workspace/transferrequest.h"
 
 #include <QContextMenuEvent>
@@ -163,6 +168,59 @@ void SessionTabs::paintEvent(QPaintEvent *)
     const QRect row(0, 0, width(), m_bar->height());
     painter.fillRect(row, tabRowColour(palette()));
     painter.fillRect(QRect(0, row.bottom(), width(), 1), palette().color(QPalette::Midlight));
+}
+
+void SessionTabs::updateSession(SessionView &view)
+{
+    const int index = indexOf(&view);
+    const Alert alert = isSignedOut(view.session()) ? Alert{.severity = Severity::Critical,
+                                                            .word = tr("Signed out"),
+                                                            .summary = view.summary().detail,
+                                                            .detail = view.summary().detail}
+                                                    : view.summary().alert;
+    static_cast<TabMark *>(m_bar->tabButton(index, QTabBar::LeftSide))
+        ->setState(view.summary().level, alert.severity);
+    const bool isResized = endOf(index).setAlert(alert);
+    const QString name = view.name();
+    const QString label = withPlainAmpersands(name);
+    if (tabText(index) != label || isResized) { // compared, because a new text lays out all tabs
+        setTabText(index, label);
+        nameCloseButton(index);
+    }
+    m_bar->setAccessibleTabName(index, etcdscope::tabText(name, view.session().settings().environment));
+    const QString state = tr("%1: %2", "a session and its state").arg(name, view.summary().state);
+    setTabToolTip(index, plainToolTip(alert ? state + u'\n' + alert.summary : state));
+}
+
+void SessionTabs::addMark(QWidget *tab, const Environment &environment)
+{
+    m_bar->setTabButton(indexOf(tab), QTabBar::LeftSide, new TabMark(environment, m_bar));
+}
+
+void SessionTabs::addCloseButton(QWidget *tab)
+{
+    auto *const end = new TabEnd(m_bar);
+    connect(&end->closeButton(), &QToolButton::clicked, tab,
+            [this, tab] { emit closeRequested(indexOf(tab)); });
+    m_bar->setTabButton(indexOf(tab), QTabBar::RightSide, end);
+    nameCloseButton(indexOf(tab));
+}
+
+void SessionTabs::nameCloseButton(int index)
+{
+    QToolButton *const button = &endOf(index).closeButton();
+    button->setAccessibleName(tr("Close %1", "a tab").arg(withoutMnemonic(tabText(index))));
+    button->setToolTip(plainToolTip(button->accessibleName()));
+}
+
+TabEnd &SessionTabs::endOf(int index) const
+{
+    return *static_cast<TabEnd *>(m_bar->tabButton(index, QTabBar::RightSide));
+}
+
+AlertButton &SessionTabs::alertButton(const QWidget *tab) const
+{
+    return endOf(indexOf(tab)).alertButton();
 }
 
 } // namespace etcdscope

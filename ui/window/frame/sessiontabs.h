@@ -9,6 +9,11 @@ class QToolButton;
 
 namespace etcdscope {
 
+class AlertButton;
+class SessionView;
+class TabEnd;
+struct Environment;
+
 /// The tab bar of the window. Crowded tabs keep some letters of their names, and scroll. A middle click on a
 /// tab emits tabCloseRequested().
 class SessionTabBar final : public QTabBar
@@ -41,7 +46,8 @@ private:
     int m_middlePressedTab = -1;
 };
 
-/// The tabs of the window. After the last one is a button that adds another.
+/// The tabs of the window, with what each shows beside its name. After the last one is a button that adds
+/// another.
 class SessionTabs final : public QTabWidget
 {
     Q_OBJECT
@@ -53,6 +59,18 @@ public:
     [[nodiscard]] SessionTabBar &bar() const { return *m_bar; }
     [[nodiscard]] QToolButton &addButton() const { return *m_add; }
 
+    /// Shows a TabMark before the name of `tab`.
+    void addMark(QWidget *tab, const Environment &environment);
+    /// Shows a TabEnd after the name of `tab`. Its button emits closeRequested().
+    void addCloseButton(QWidget *tab);
+    /// Call addCloseButton() first.
+    [[nodiscard]] AlertButton &alertButton(const QWidget *tab) const;
+    /// Shows the session's name, state and alert on its tab, which must have a mark and a close button.
+    void updateSession(SessionView &view);
+
+signals:
+    void closeRequested(int index);
+
 protected:
     bool event(QEvent *event) override;
     void initStyleOption(QStyleOptionTabWidgetFrame *option) const override;
@@ -61,6 +79,8 @@ protected:
 private:
     [[nodiscard]] QList<QSize> sizesOfParts() const;
     void placeButton();
+    void nameCloseButton(int index);
+    [[nodiscard]] TabEnd &endOf(int index) const;
 
     SessionTabBar *m_bar;
     QToolButton *m_add;
