@@ -33,7 +33,6 @@
 #include <QFileInfo>
 #include <QGuiApplication>
 #include <QKeyEvent>
-#include <QLineEdit>
 #include <QMimeData>
 #include <QUrl>
 
@@ -128,8 +127,7 @@ FileOpener::FileOpener(MainWindow &window, Connections &connections)
     window.installEventFilter(this);
     connect(&window, &MainWindow::fileRequested, this, [this] { showFileDialog(false); });
     connect(&window, &MainWindow::startPageMade, this, [this](StartPage *page) {
-        page->installEventFilter(this);
-        page->findChild<QLineEdit *>(QStringLiteral("start.endpoint"))->installEventFilter(this);
+        page->installKeyFilter(*this);
         connect(page, &StartPage::folderRequested, this, [this] { showFileDialog(true); });
         connect(page, &StartPage::fileCancelled, this, &FileOpener::stop);
     });

@@ -16,6 +16,7 @@
 #include <QFileInfo>
 #include <QJsonObject>
 
+#include <algorithm>
 #include <chrono>
 #include <optional>
 #include <utility>
@@ -31,16 +32,6 @@ RecoveryChoice effectiveChoice(const SnapshotFacts &facts)
     choice.keys = facts.completeness() == Completeness::Uncertain ? RecoveryChoice::Keys::Uncertain
                                                                   : RecoveryChoice::Keys::Certain;
     return choice;
-}
-
-/// The tab that contains `part` or its dialog. Null unless that tab shows a snapshot or data directory.
-SessionView *tabOfFiles(QWidget &part)
-{
-    for (QWidget *above = &part; above; above = above->parentWidget()) {
-        if (auto *const view = qobject_cast<SessionView *>(above))
-            return view->recoveryBars() ? view : nullptr;
-    }
-    return nullptr;
 }
 
 } // namespace
@@ -82,12 +73,15 @@ FileReopener::FileReopener(MainWindow &window, Show show)
 
 FileReopener::~FileReopener() = default;
 
-void FileReopener::reopenWithRecoveryChoice(QWidget &part, RecoveryChoice choice)
+void FileReopener::reopenWithRecoveryChoice(QWidget &bars, RecoveryChoice choice)
 {
     stop();
-    m_view = tabOfFiles(part);
-    if (!m_view)
+    const QList<SessionView *> views = m_window.sessions();
+    const auto asking = std::ranges::find_if(
+        views, [&bars](const SessionView *view) { return view->recoveryBars() == &bars; });
+    if (asking == views.end())
         return;
+    m_view = *asking;
     const SnapshotFacts &facts = m_view->session().snapshot()->facts();
     const RecoveryChoice::Keys shown = effectiveChoice(facts).keys;
     choice.salvages = true;

@@ -41,7 +41,7 @@ public:
     ~FileReopener() override;
 
 private:
-    void reopenWithRecoveryChoice(QWidget &part, RecoveryChoice choice);
+    void reopenWithRecoveryChoice(QWidget &bars, RecoveryChoice choice);
     [[nodiscard]] SessionView *tabWith(const QString &path, const RecoveryChoice &choice) const;
     void finishReopening();
     void showReopenedSnapshot(SessionView &former, const SnapshotOpening &opening, bool replaces);

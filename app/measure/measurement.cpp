@@ -249,8 +249,10 @@ void Measurement::end()
 
 void Measurement::measureClosing()
 {
+    const QList<QAction *> actions = m_program.window().actions().actions();
+    QAction *const closeTab = *std::ranges::find(actions, QByteArray("file.closeTab"), &ActionRegistry::idOf);
     const double before = elapsed();
-    m_window->findChild<QAction *>(QStringLiteral("file.closeTab"))->trigger();
+    closeTab->trigger();
     delete m_view;
     m_result.insert(QStringLiteral("closing_gap_ms"), elapsed() - before);
     QThreadPool::globalInstance()->waitForDone();

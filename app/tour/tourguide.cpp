@@ -10,11 +10,10 @@
 #include "ui/keys/page/keysworkspace.h"
 #include "ui/keys/page/parts/keynavigator.h"
 #include "ui/keys/query/queryfield.h"
-#include "ui/watch/eventpanel.h"
+#include "ui/watch/watchworkspace.h"
 #include "ui/widgets/accessibility/announce.h"
-#include "ui/widgets/lists/groupedlist.h"
 #include "ui/window/frame/sessionview.h"
-#include "ui/workspace/workspace.h"
+#include "ui/workspace/listworkspace.h"
 
 #include <QKeySequence>
 
@@ -82,12 +81,10 @@ void TourGuide::connectToPages()
             connect(&results->fullSearch(), &QuerySearch::resultsOrStateChanged, this,
                     &TourGuide::checkSearchStep, once);
     }
-    if (const Workspace *const watch = m_view.workspace("watch"))
-        connect(watch->findChild<EventPanel *>(), &EventPanel::chosenChanged, this,
-                &TourGuide::checkWatchStep, once);
-    if (const Workspace *const locks = m_view.workspace("locks"))
-        connect(locks->findChild<GroupedList *>(QStringLiteral("locksList")), &GroupedList::chosen, this,
-                &TourGuide::markLockStepDone, once);
+    if (const auto *const watch = qobject_cast<WatchWorkspace *>(m_view.workspace("watch")))
+        connect(watch, &WatchWorkspace::eventChosen, this, &TourGuide::markWatchStepDone, once);
+    if (const auto *const locks = qobject_cast<ListWorkspace *>(m_view.workspace("locks")))
+        connect(locks, &ListWorkspace::rowChosen, this, &TourGuide::markLockStepDone, once);
 }
 
 void TourGuide::checkEditStep(const QByteArray &key)
@@ -110,12 +107,6 @@ void TourGuide::checkSearchStep()
     const auto *const search = static_cast<const QuerySearch *>(sender());
     if (search->state() == QuerySearch::State::Complete && search->wouldRead(search->query()))
         markStepDone(Search);
-}
-
-void TourGuide::checkWatchStep()
-{
-    if (static_cast<const EventPanel *>(sender())->chosen())
-        markStepDone(Watch);
 }
 
 void TourGuide::markStepDone(Step step)

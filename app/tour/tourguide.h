@@ -32,7 +32,7 @@ private:
     void checkEditStep(const QByteArray &key);
     void checkEditAndUndoSteps(quint64 run);
     void checkSearchStep();
-    void checkWatchStep();
+    void markWatchStepDone() { markStepDone(Watch); }
     void markLockStepDone() { markStepDone(Lock); }
     void markStepDone(Step step);
     void goToCurrentStep();

@@ -111,6 +111,10 @@ WatchWorkspace::WatchWorkspace(OpenTabs &openTabs, Session &session, ActionRegis
         return link ? &link->keys().feed().clock() : nullptr;
     });
     connect(m_events, &EventPanel::chosenChanged, this, &WatchWorkspace::follow);
+    connect(m_events, &EventPanel::chosenChanged, this, [this] {
+        if (m_events->chosen())
+            emit eventChosen();
+    });
     connect(m_events->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &Workspace::selectionChanged);
     connect(m_events->table().model(), &QAbstractItemModel::modelReset, this, &Workspace::selectionChanged);

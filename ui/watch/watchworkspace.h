@@ -61,6 +61,10 @@ public:
     void replay(const QString &path, double speed);
     [[nodiscard]] const EventLog &log() const { return *m_log; }
 
+signals:
+    /// An event in the list has been selected.
+    void eventChosen();
+
 protected:
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;

@@ -70,6 +70,7 @@ ListWorkspace::ListWorkspace(Look look, Session &session, ActionRegistry &regist
     connect(m_filter, &FilterField::listRequested, this, &ListWorkspace::focusFirst);
     connect(m_filter, &FilterField::left, this, &ListWorkspace::focusFirst);
     connect(m_list, &GroupedList::chosen, this, [this] { cellsChanged(); });
+    connect(m_list, &GroupedList::chosen, this, &ListWorkspace::rowChosen);
     connect(m_list, &GroupedList::selectedIdsChanged, this, &ListWorkspace::cellsChanged,
             Qt::QueuedConnection);
     connect(m_list, &QAbstractItemView::pressed, this, [this] { m_wanted.clear(); });

@@ -46,6 +46,10 @@ public:
     void fillLocation(Location &location) const override;
     void showLocation(const Location &location) override;
 
+signals:
+    /// See GroupedList::chosen().
+    void rowChosen();
+
 protected:
     /// All texts are translated.
     struct Look

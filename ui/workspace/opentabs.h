@@ -36,11 +36,11 @@ public:
         emit navigationRequested(session, destination);
     }
 
-    /// Reloads the snapshot or data directory of the tab that contains `part`. Base `choice` on
+    /// Reloads the snapshot or data directory of the tab with these RecoveryBars. Base `choice` on
     /// SnapshotFacts::choice. A new session later replaces the tab, on the same page and key, and destroys
-    /// `part`. If `choice` switches between certain and uncertain keys, those open in a second tab, which is
+    /// `bars`. If `choice` switches between certain and uncertain keys, those open in a second tab, which is
     /// reused. Keys::Best and Keys::Both never switch. The tab shows progress and errors.
-    void reopenFiles(QWidget &part, const RecoveryChoice &choice) { emit reopenFilesRequested(part, choice); }
+    void reopenFiles(QWidget &bars, const RecoveryChoice &choice) { emit reopenFilesRequested(bars, choice); }
 
     /// Opens a snapshot, a data directory or an archive in a new tab, which comes to the front.
     void openAsTab(const QString &path) { emit openPathInTabRequested(path); }
@@ -49,7 +49,7 @@ signals:
     // Only the window and the application connect to these.
     void tabRequested(const etcdscope::Session &session);
     void navigationRequested(etcdscope::Session &session, const etcdscope::Destination &destination);
-    void reopenFilesRequested(QWidget &part, const etcdscope::RecoveryChoice &choice);
+    void reopenFilesRequested(QWidget &bars, const etcdscope::RecoveryChoice &choice);
     void openPathInTabRequested(const QString &path);
     void problemFound(const QString &text); ///< the window shows `text` in the current tab
     void warningFound(const QString &text); ///< the window shows `text` in the current tab

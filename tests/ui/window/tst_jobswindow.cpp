@@ -133,7 +133,7 @@ private slots:
         ETCDSCOPE_SOON(source->session().isReadOnly());
 
         otherRelay->setPaused(false);
-        ETCDSCOPE_SOON(ClosingLoss::of({source}).isNothing());
+        ETCDSCOPE_SOON(ClosingLoss::of({source}, {w->view}).isNothing());
         QVERIFY(contentsOf(*other, "/copy/") == contentsOf(*server, "/many/"));
     }
 

@@ -169,7 +169,7 @@ void releaseClaims(const QList<QPointer<Workspace>> &workspaces, QObject *contex
 
 } // namespace
 
-ClosingLoss ClosingLoss::of(const QList<SessionView *> &views)
+ClosingLoss ClosingLoss::of(const QList<SessionView *> &views, const QList<SessionView *> &staying)
 {
     ClosingLoss loss;
     for (SessionView *view : views) {
@@ -195,14 +195,15 @@ ClosingLoss ClosingLoss::of(const QList<SessionView *> &views)
         add(leases, loss.leases, loss.leasesIn);
         add(undos, loss.undos, loss.undosIn);
     }
-    for (SessionView *tab : views.isEmpty() ? views : views.first()->window()->findChildren<SessionView *>())
+    for (SessionView *tab : views + staying)
         UnsavedWords::addJobs(loss, *tab, views);
     return loss;
 }
 
-void confirmLoss(QWidget *window, const QList<SessionView *> &views, const std::function<void()> &proceed)
+void confirmLoss(QWidget *window, const QList<SessionView *> &views, const QList<SessionView *> &staying,
+                 const std::function<void()> &proceed)
 {
-    const ClosingLoss loss = ClosingLoss::of(views);
+    const ClosingLoss loss = ClosingLoss::of(views, staying);
     if (loss.isNothing()) {
         proceed();
         return;

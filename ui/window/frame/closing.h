@@ -27,9 +27,10 @@ struct ClosingLoss
     QStringList undosIn = {};
     bool stopsWriting = false; ///< one of the jobs writes to a cluster
 
-    /// Asks the workspaces and the job lists of these sessions, and other tabs for copies that read from
-    /// them.
-    [[nodiscard]] static ClosingLoss of(const QList<SessionView *> &views);
+    /// Asks the workspaces and the job lists of these sessions, and the tabs that stay open for copies that
+    /// read from them.
+    [[nodiscard]] static ClosingLoss of(const QList<SessionView *> &views,
+                                        const QList<SessionView *> &staying = {});
     [[nodiscard]] bool isNothing() const
     {
         return unsaved == 0 && claims == 0 && jobs.isEmpty() && leases == 0 && undos == 0;
@@ -38,7 +39,8 @@ struct ClosingLoss
 
 /// Asks the user whether these sessions may be closed although something would be lost. The default answer is
 /// no. If the user agrees, releases all locks and elections, and calls `proceed` at most a second later. If
-/// nothing would be lost, calls `proceed` at once.
-void confirmLoss(QWidget *window, const QList<SessionView *> &views, const std::function<void()> &proceed);
+/// nothing would be lost, calls `proceed` at once. For `staying`, see ClosingLoss::of().
+void confirmLoss(QWidget *window, const QList<SessionView *> &views, const QList<SessionView *> &staying,
+                 const std::function<void()> &proceed);
 
 } // namespace etcdscope

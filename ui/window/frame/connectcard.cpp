@@ -115,6 +115,11 @@ void ConnectCard::focusField()
     m_field->selectAll();
 }
 
+void ConnectCard::installFieldFilter(QObject &filter)
+{
+    m_field->installEventFilter(&filter);
+}
+
 /// Scrolls the field back into view, because on a small screen a long note pushes it out of sight.
 void ConnectCard::resizeEvent(QResizeEvent *event)
 {

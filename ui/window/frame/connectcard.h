@@ -34,6 +34,8 @@ public:
 
     void setList(ConnectionsPage *list);
     void focusField();
+    /// Installs `filter` as an event filter of the field.
+    void installFieldFilter(QObject &filter);
 
 signals:
     /// `older` has the same hosts on port 4001, to try for the v2 API; see SessionSettings::olderEndpoints.

@@ -486,7 +486,9 @@ void MainWindow::restoreWindow()
 
 void MainWindow::confirmLoss(const QList<SessionView *> &views, const std::function<void()> &proceed)
 {
-    etcdscope::confirmLoss(this, views, proceed);
+    QList<SessionView *> staying = sessions();
+    staying.removeIf([&views](SessionView *view) { return views.contains(view); });
+    etcdscope::confirmLoss(this, views, staying, proceed);
 }
 
 void MainWindow::buildMenus()

@@ -210,6 +210,12 @@ void StartPage::focusFirst()
     m_connect->focusField();
 }
 
+void StartPage::installKeyFilter(QObject &filter)
+{
+    installEventFilter(&filter);
+    m_connect->installFieldFilter(filter);
+}
+
 void StartPage::setPlaygroundStarting(bool starting)
 {
     const bool hadFocus = m_playground->hasFocus() || m_cancel->hasFocus();

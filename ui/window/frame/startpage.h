@@ -33,6 +33,8 @@ public:
 
     /// Gives the focus to the field, see ConnectCard.
     void focusFirst();
+    /// Installs `filter` as an event filter of the page and of its field, which keeps its key presses.
+    void installKeyFilter(QObject &filter);
 
     /// Whether a playground is starting. Meanwhile the page offers to cancel it.
     void setPlaygroundStarting(bool starting);
