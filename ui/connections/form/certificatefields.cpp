@@ -14,7 +14,6 @@
 #include <QLineEdit>
 #include <QMimeData>
 #include <QPushButton>
-#include <QToolButton>
 
 #include <algorithm>
 #include <utility>
@@ -115,7 +114,7 @@ void CertificateFields::setRemote(bool isRemote)
     m_isRemote = isRemote;
     m_folder->setVisible(!isRemote);
     for (const Row &row : m_rows)
-        row.field->findChild<QToolButton *>(QString(), Qt::FindDirectChildrenOnly)->setEnabled(!isRemote);
+        row.field->setBrowsable(!isRemote);
     describeFiles();
 }
 

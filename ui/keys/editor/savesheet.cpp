@@ -17,7 +17,6 @@
 #include "ui/text/storetext.h"
 #include "ui/widgets/accessibility/taborder.h"
 #include "ui/widgets/editor/rowtextview.h"
-#include "ui/widgets/layout/framerow.h"
 #include "ui/widgets/lists/emptyview.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/style/flatstyle.h"
@@ -95,7 +94,7 @@ SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
     QPushButton *const stage = addStageButton(QStringLiteral("save"));
     connect(stage, &QPushButton::clicked, this, &SaveSheet::staged);
     buildHeader();
-    QHBoxLayout &buttons = static_cast<FrameRow *>(confirmButton().parentWidget())->parts();
+    QHBoxLayout &buttons = buttonRow();
     buttons.removeWidget(stage);
     buttons.insertWidget(buttons.indexOf(&confirmButton()), stage);
     buttons.insertWidget(0, m_secret);
@@ -105,8 +104,7 @@ SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
 
 void SaveSheet::buildHeader()
 {
-    addHeader();
-    QHBoxLayout &head = static_cast<FrameRow *>(title().parentWidget())->parts();
+    QHBoxLayout &head = addHeader();
     QToolButton *const copyButton = DiffCopier::newButton(QStringLiteral("save"), this);
     head.addWidget(copyButton);
     head.addLayout(newSegments(

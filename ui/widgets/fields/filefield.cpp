@@ -117,6 +117,11 @@ void FileField::addButton(QWidget *button)
     layout()->addWidget(button);
 }
 
+void FileField::setBrowsable(bool isBrowsable)
+{
+    m_browse->setEnabled(isBrowsable);
+}
+
 void FileField::browse()
 {
     QFileDialog *const dialog =

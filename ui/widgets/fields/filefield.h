@@ -34,6 +34,8 @@ public:
     void browse();
     /// Puts a further button at the end of the field, and takes it.
     void addButton(QWidget *button);
+    /// Enables or disables the button that opens the dialog.
+    void setBrowsable(bool isBrowsable);
     [[nodiscard]] QLineEdit *line() { return m_line; }
 
 signals:

@@ -8,6 +8,7 @@
 #include <QEvent>
 #include <QPainter>
 #include <QScrollArea>
+#include <QScrollBar>
 
 #include <utility>
 
@@ -166,6 +167,12 @@ void Card::reserveLines(int lines)
 void Card::holdHeight()
 {
     m_area->held = m_area->sizeHint().height();
+}
+
+void Card::scrollByPage(bool isDown)
+{
+    m_area->verticalScrollBar()->triggerAction(isDown ? QScrollBar::SliderPageStepAdd
+                                                      : QScrollBar::SliderPageStepSub);
 }
 
 QHBoxLayout &Card::buttons() const

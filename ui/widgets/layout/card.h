@@ -33,6 +33,8 @@ public:
     void reserveLines(int lines);
     /// Keeps the buttons in place from now on, while notes come and go. Only a large change moves them.
     void holdHeight();
+    /// Scrolls the parts by one page, if they do not fit.
+    void scrollByPage(bool isDown);
     /// The button row, which starts with a stretch. Add the main button last.
     [[nodiscard]] QHBoxLayout &buttons() const;
     /// The widget that holds buttons(). It may be moved out of the card.

@@ -82,4 +82,9 @@ bool ConfirmationField::hasKeyboard() const
     return m_typed->hasFocus();
 }
 
+void ConfirmationField::focusField()
+{
+    m_typed->setFocus(Qt::OtherFocusReason);
+}
+
 } // namespace etcdscope

@@ -34,6 +34,7 @@ public:
     [[nodiscard]] bool isSatisfied() const;
     [[nodiscard]] QString question() const;
     [[nodiscard]] bool hasKeyboard() const;
+    void focusField();
 
 signals:
     void changed();

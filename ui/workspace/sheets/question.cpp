@@ -14,8 +14,6 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
-#include <QScrollArea>
-#include <QScrollBar>
 
 #include <algorithm>
 #include <utility>
@@ -57,34 +55,34 @@ QuestionSheet::QuestionSheet(QWidget &owner, Question question)
     allSheets() += this;
     setParent(m_layer);
     setObjectName(QLatin1String(m_question.name));
-    auto *const card = new Card(this);
-    card->center();
-    newColumn(this)->addWidget(card);
+    m_card = new Card(this);
+    m_card->center();
+    newColumn(this)->addWidget(m_card);
     if (m_question.badge) {
         auto *const row = new QHBoxLayout;
         row->addWidget(m_question.badge, 0, Qt::AlignLeft);
-        card->add(row);
+        m_card->add(row);
     }
-    m_title = addLabel(*card, m_question.title, objectName() + QLatin1String("Title"));
+    m_title = addLabel(*m_card, m_question.title, objectName() + QLatin1String("Title"));
     makeBold(m_title);
     setAccessibleRole(*this, QAccessible::Dialog, m_title);
     setAccessibleDescription(m_question.text);
     if (!m_question.text.isEmpty())
-        addLabel(*card, m_question.text, objectName() + QLatin1String("Text"));
+        addLabel(*m_card, m_question.text, objectName() + QLatin1String("Text"));
     if (m_question.field) {
         auto *const form = new FormLayout;
-        card->add(form);
+        m_card->add(form);
         form->addRow(m_question.fieldLabel, m_question.field);
         if (m_question.fieldNote)
             form->addRow(QString(), m_question.fieldNote);
         m_question.field->setAccessibleName(withoutMnemonic(m_question.fieldLabel));
     }
-    const auto addButton = [this, card](const Answer &answer, int place) {
+    const auto addButton = [this](const Answer &answer, int place) {
         auto *const button = new QPushButton(answer.label.isEmpty() ? tr("Cancel") : answer.label, this);
         button->setObjectName(QLatin1String(answer.name));
         button->setAutoDefault(false);
         button->installEventFilter(this);
-        card->buttons().insertWidget(place, button);
+        m_card->buttons().insertWidget(place, button);
         connect(button, &QPushButton::clicked, this, [this, &answer] { choose(answer); });
         m_buttons += button;
         return button;
@@ -233,8 +231,7 @@ void QuestionSheet::keyPressEvent(QKeyEvent *event)
     if (key == Qt::Key_Escape)
         return cancel();
     if (key == Qt::Key_PageUp || key == Qt::Key_PageDown)
-        return findChild<QScrollArea *>()->verticalScrollBar()->triggerAction(
-            key == Qt::Key_PageUp ? QScrollBar::SliderPageStepSub : QScrollBar::SliderPageStepAdd);
+        return m_card->scrollByPage(key == Qt::Key_PageDown);
     const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
     const QWidget *const focus = focusWidget();
     const QWidget *const entered = focus && focus == m_question.field ? m_buttons.first() : focus;

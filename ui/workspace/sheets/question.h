@@ -15,6 +15,7 @@ class QPushButton;
 
 namespace etcdscope {
 
+class Card;
 class SheetLayer;
 
 struct Answer
@@ -79,6 +80,7 @@ private:
     QWidget &m_window;
     const Question m_question;
     SheetLayer *m_layer;
+    Card *m_card = nullptr;
     QLabel *m_title;
     QList<QPushButton *> m_buttons; // the answers, and then Cancel
     QPointer<QWidget> m_formerFocus;

@@ -101,7 +101,7 @@ void Sheet::addWide(QWidget *part)
     m_card->addWide(part);
 }
 
-void Sheet::addHeader()
+QHBoxLayout &Sheet::addHeader()
 {
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     QToolButton *const back = newBackButton(qPrintable(m_back->objectName()), {}, head);
@@ -113,6 +113,12 @@ void Sheet::addHeader()
     head->parts().addWidget(m_title, 1);
     delete layout();
     framePage(*this, {.header = head, .content = m_card});
+    return head->parts();
+}
+
+QHBoxLayout &Sheet::buttonRow() const
+{
+    return m_card->buttons();
 }
 
 QPushButton *Sheet::addSideButton(const QString &text, const QString &name)
@@ -290,7 +296,7 @@ bool Sheet::eventFilter(QObject *watched, QEvent *event)
                         (watched == m_back && event->type() == QEvent::FocusIn &&
                          static_cast<QFocusEvent *>(event)->reason() == Qt::OtherFocusReason);
     if (mayAsk && m_confirmation && !m_confirmation->isSatisfied() && window()->focusWidget() == m_back) {
-        m_confirmation->findChild<QLineEdit *>()->setFocus(Qt::OtherFocusReason);
+        m_confirmation->focusField();
         return watched == m_back;
     }
     // A button of the sheet may appear just where the user has double-clicked to open it.

@@ -10,6 +10,7 @@
 #include <memory>
 
 class QAbstractButton;
+class QHBoxLayout;
 class QLabel;
 class QPushButton;
 
@@ -71,8 +72,9 @@ protected:
     /// See Card::addWide().
     void addWide(QWidget *part);
     void add(QLayout *part);
-    /// For a sheet that fills its page: puts the title in a header, with Back in place of Cancel.
-    void addHeader();
+    /// For a sheet that fills its page: puts the title in a header, with Back in place of Cancel. Returns the
+    /// row of that header.
+    QHBoxLayout &addHeader();
     /// Adds a row to the form, which stands where its first row was added. See FormLayout::addRow().
     void addField(const QString &label, QWidget *field, QWidget *beside = nullptr);
     /// Adds the confirmation field.
@@ -97,6 +99,8 @@ protected:
     [[nodiscard]] QLabel &title() const { return *m_title; }
     [[nodiscard]] QAbstractButton &backButton() const { return *m_back; }
     [[nodiscard]] QPushButton &confirmButton() const { return *m_confirm; }
+    /// See Card::buttons().
+    [[nodiscard]] QHBoxLayout &buttonRow() const;
 
     /// Returns why the user cannot confirm now; empty when the user can. Need not check whether the session
     /// is read-only; the sheet does this first.
