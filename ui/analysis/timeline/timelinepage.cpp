@@ -57,7 +57,7 @@ TimelinePage::TimelinePage(OpenTabs &openTabs, Session &session, SessionObserver
     , m_logs(m_recorder->logs())
     , m_past(new PastKeys(&session.firstLink()->keys(), &m_recorder->timeline(), this))
 {
-    buildActions(registry);
+    buildActions(registry, parent ? *parent : *this);
     buildParts(registry);
     connectParts();
     connect(&m_recorder->timeline(), &Timeline::eventsChanged, this, &TimelinePage::refreshSoon);
@@ -69,7 +69,7 @@ TimelinePage::TimelinePage(OpenTabs &openTabs, LogSet &logs, ActionRegistry &reg
     , m_logs(logs)
     , m_past(new PastKeys(nullptr, nullptr, this))
 {
-    buildActions(registry);
+    buildActions(registry, *this);
     buildParts(registry);
     connectParts();
 }
@@ -84,7 +84,7 @@ TimelinePage::~TimelinePage()
     delete m_past;
 }
 
-void TimelinePage::buildActions(ActionRegistry &registry)
+void TimelinePage::buildActions(ActionRegistry &registry, QWidget &reportScope)
 {
     const QString group = tr("Timeline");
     if (m_session) {
@@ -105,12 +105,11 @@ void TimelinePage::buildActions(ActionRegistry &registry)
     ActionRegistry::setUnavailable(m_requests, tr("The timeline shows no log."));
     m_back = registry.add(this, {.id = "timeline.back", .text = tr("&Zoom Out"), .group = group});
     ActionRegistry::setUnavailable(m_back, tr("Drag in the charts to zoom in first."));
-    m_report =
-        registry.add(m_session && parentWidget() ? parentWidget() : this,
-                     {.id = "timeline.saveReport",
-                      .text = tr("Save &Report…"),
-                      .group = group,
-                      .effect = m_session ? ActionRegistry::Effect::Reads : ActionRegistry::Effect::Local});
+    m_report = registry.add(
+        &reportScope, {.id = "timeline.saveReport",
+                       .text = tr("Save &Report…"),
+                       .group = group,
+                       .effect = m_session ? ActionRegistry::Effect::Reads : ActionRegistry::Effect::Local});
     ActionRegistry::offerOnAllPages({m_report});
     m_report->setIcon(glyphIcon(Glyph::Download));
 }

@@ -65,7 +65,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void buildActions(ActionRegistry &registry);
+    void buildActions(ActionRegistry &registry, QWidget &reportScope);
     void buildParts(ActionRegistry &registry);
     void connectParts();
     [[nodiscard]] TimelineSources sources() const;

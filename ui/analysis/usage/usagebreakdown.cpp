@@ -69,7 +69,8 @@ QStringList storedGroupings()
 class UsageBreakdown::Private final : public QObject
 {
 public:
-    Private(UsageBreakdown &owner, KeySpace &keys, SessionUsage &sessionUsage, ActionRegistry &registry);
+    Private(UsageBreakdown &owner, KeySpace &keys, SessionUsage &sessionUsage, ActionRegistry &registry,
+            QWidget &workspace);
 
     void applyTypedFilter();
     void applyFilterAndGrouping();
@@ -92,7 +93,7 @@ public:
 private:
     QWidget *makeTablePane();
     QWidget *makeMapPane();
-    void connectFilter(ActionRegistry &registry);
+    void connectFilter(ActionRegistry &registry, QWidget &workspace);
     void updateFilterStatus();
     void updateSelectedRow();
     void updateHeaderVisibility();
@@ -116,7 +117,7 @@ private:
 };
 
 UsageBreakdown::Private::Private(UsageBreakdown &owner, KeySpace &keys, SessionUsage &sessionUsage,
-                                 ActionRegistry &registry)
+                                 ActionRegistry &registry, QWidget &workspace)
     : q(owner)
     , usage(sessionUsage)
     , model(new UsageModel(&owner))
@@ -139,7 +140,7 @@ UsageBreakdown::Private::Private(UsageBreakdown &owner, KeySpace &keys, SessionU
     for (QWidget *const part : std::initializer_list<QWidget *>{&q, table, table->viewport(), m_map})
         part->installEventFilter(this);
 
-    connectFilter(registry);
+    connectFilter(registry, workspace);
     connect(groups, &UsageGroupBar::groupingChosen, this, &Private::applyTypedFilter);
     connect(groups, &UsageGroupBar::fieldVisibilityChanged, this, &Private::updateHeaderVisibility);
     connect(groups, &UsageGroupBar::escapePressed, table, qOverload<>(&QWidget::setFocus));
@@ -269,15 +270,12 @@ bool UsageBreakdown::Private::eventFilter(QObject *watched, QEvent *event)
     return false;
 }
 
-void UsageBreakdown::Private::connectFilter(ActionRegistry &registry)
+void UsageBreakdown::Private::connectFilter(ActionRegistry &registry, QWidget &workspace)
 {
-    QWidget *scope = &q;
-    while (scope->parentWidget() && !qobject_cast<Workspace *>(scope))
-        scope = scope->parentWidget();
-    m_find = registry.add(scope, {.id = "usage.filter",
-                                  .text = UsageBreakdown::tr("Filter Rows"),
-                                  .group = UsageBreakdown::tr("Usage"),
-                                  .shortcuts = {QKeySequence::Find}});
+    m_find = registry.add(&workspace, {.id = "usage.filter",
+                                       .text = UsageBreakdown::tr("Filter Rows"),
+                                       .group = UsageBreakdown::tr("Usage"),
+                                       .shortcuts = {QKeySequence::Find}});
     connect(m_find, &QAction::triggered, this, [this] {
         m_isFiltering = true;
         updateHeaderVisibility();
@@ -425,9 +423,9 @@ void UsageBreakdown::Private::updateSelectedRow()
 }
 
 UsageBreakdown::UsageBreakdown(Session &session, SessionUsage &usage, ActionRegistry &registry,
-                               QWidget *parent)
+                               QWidget &workspace, QWidget *parent)
     : QWidget(parent)
-    , d(std::make_unique<Private>(*this, session.firstLink()->keys(), usage, registry))
+    , d(std::make_unique<Private>(*this, session.firstLink()->keys(), usage, registry, workspace))
 {
     setObjectName(QStringLiteral("usageBreakdown"));
 }

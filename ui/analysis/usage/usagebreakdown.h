@@ -23,8 +23,9 @@ class UsageBreakdown final : public QWidget
     Q_DISABLE_COPY_MOVE(UsageBreakdown)
 
 public:
-    /// `parent` must be inside a Workspace.
-    UsageBreakdown(Session &session, SessionUsage &usage, ActionRegistry &registry, QWidget *parent);
+    /// `parent` must be inside `workspace`, throughout which the shortcut of the filter works.
+    UsageBreakdown(Session &session, SessionUsage &usage, ActionRegistry &registry, QWidget &workspace,
+                   QWidget *parent);
     ~UsageBreakdown() override;
 
     void focusFirst();

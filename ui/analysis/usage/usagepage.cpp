@@ -41,12 +41,13 @@ struct UsagePage::Notice
 };
 
 UsagePage::UsagePage(Session &session, SessionUsage &usage, const WriteTarget &target,
-                     const UsageActions &actions, ActionRegistry &registry, QWidget *parent)
+                     const UsageActions &actions, ActionRegistry &registry, QWidget &workspace,
+                     QWidget *parent)
     : QWidget(parent)
     , m_session(session)
     , m_usage(usage)
     , m_bar(new UsageBar(this))
-    , m_breakdown(new UsageBreakdown(session, usage, registry, this))
+    , m_breakdown(new UsageBreakdown(session, usage, registry, workspace, this))
     , m_gains(new UsageGains(usage, target, this))
     , m_facts(new FactsLabel(this))
     , m_details(new QAction(tr("Details"), this))

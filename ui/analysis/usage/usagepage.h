@@ -27,9 +27,9 @@ class UsagePage final : public QWidget
     Q_DISABLE_COPY_MOVE(UsagePage)
 
 public:
-    /// `parent` must be inside a Workspace.
+    /// `parent` must be inside `workspace`, throughout which the shortcut of the filter works.
     UsagePage(Session &session, SessionUsage &usage, const WriteTarget &target, const UsageActions &actions,
-              ActionRegistry &registry, QWidget *parent);
+              ActionRegistry &registry, QWidget &workspace, QWidget *parent);
 
     [[nodiscard]] UsageBreakdown &breakdown() const { return *m_breakdown; }
 

@@ -105,7 +105,7 @@ void UsageWorkspace::buildPage()
 {
     if (m_breakdown)
         return;
-    auto *const page = new UsagePage(m_session, *m_usage, *m_target, m_actions, m_registry, m_sheets);
+    auto *const page = new UsagePage(m_session, *m_usage, *m_target, m_actions, m_registry, *this, m_sheets);
     m_breakdown = &page->breakdown();
     connect(&m_breakdown->treemap(), &UsageTreemap::folderChanged, this, &UsageWorkspace::locationChanged);
     m_sheets->setPage(page);

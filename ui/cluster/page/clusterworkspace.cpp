@@ -76,7 +76,7 @@ ClusterWorkspace::ClusterWorkspace(OpenTabs &openTabs, Session &session, Session
     m_actions.saveReport = m_timeline->page()->reportAction();
     connect(m_timeline, &ClusterTimeline::viewRequested, this, [this] { showView(View::Timeline); });
     m_tools = new MaintenanceTools(m_openTabs, session, m_monitor, m_usage, *m_target, *m_sheets, m_actions,
-                                   registry);
+                                   registry, *this);
     connect(m_tools, &MaintenanceTools::pageRequested, this, &ClusterWorkspace::showPage);
     connect(m_tools, &MaintenanceTools::copyRequested, this, &ClusterWorkspace::copy);
     connect(m_tools, &MaintenanceTools::messageRequested, this, &Workspace::messageRequested);

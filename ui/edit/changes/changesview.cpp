@@ -155,6 +155,7 @@ void ChangesView::buildLayout()
     for (QAction *const action : {m_actions.undoLast, m_actions.discard, m_actions.transaction}) {
         QToolButton *const button = newHeadButton(action, this);
         m_stage->addHeadButton(button);
+        m_headButtons += button;
         if (action != m_actions.transaction) // the others come with the first staged change
             connect(action, &QAction::enabledChanged, button, &QWidget::setVisible);
     }
@@ -163,7 +164,8 @@ void ChangesView::buildLayout()
         since->setObjectName(QStringLiteral("changesSince"));
         since->setToolTip(tr("History of All Keys: what any client has changed since a time or a revision"));
         connect(since, &QAction::triggered, this, [this] { Workspace::lead(this, ToFolderHistory()); });
-        m_journal->addHeadButton(newHeadButton(since, this));
+        m_headButtons += newHeadButton(since, this);
+        m_journal->addHeadButton(m_headButtons.last());
     }
     m_journal->addHeadButton(newMoreButton(QStringLiteral("journalMore"), tr("List actions"),
                                            {m_actions.undo, m_actions.forget}, this));
@@ -382,9 +384,8 @@ void ChangesView::showEvent(QShowEvent *)
 /// In a narrow window the lists stand above the differences. A low one has no room for that.
 void ChangesView::resizeEvent(QResizeEvent *)
 {
-    for (QToolButton *const button :
-         m_stage->findChildren<QToolButton *>() + m_journal->findChildren<QToolButton *>()) {
-        if (button->defaultAction() && !button->icon().isNull())
+    for (QToolButton *const button : std::as_const(m_headButtons)) {
+        if (!button->icon().isNull())
             button->setToolButtonStyle(width() < 1'140 ? Qt::ToolButtonIconOnly
                                                        : Qt::ToolButtonTextBesideIcon);
     }

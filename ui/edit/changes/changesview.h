@@ -11,6 +11,7 @@ class QResizeEvent;
 class QShowEvent;
 class QLabel;
 class QSplitter;
+class QToolButton;
 class QStackedWidget;
 
 namespace etcdscope {
@@ -84,6 +85,7 @@ private:
     UndoNote *m_undoNote;
     FrameRow *m_undoBar;
     QLabel *m_undoText;
+    QList<QToolButton *> m_headButtons;
     StagedProblems *m_problems = nullptr;
     ApplyBar *m_applyBar = nullptr;
     TransactionPage *m_transaction = nullptr; // made when it is needed

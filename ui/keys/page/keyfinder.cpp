@@ -15,6 +15,7 @@ namespace etcdscope {
 
 KeyFinder::KeyFinder(KeySpace &keys, std::function<void(const QByteArray &key)> open, QWidget *parent)
     : Finder(parent)
+    , m_page(parent)
     , m_keys(keys)
     , m_search(keys.index(), most)
     , m_separator(keys.index().separator())
@@ -58,7 +59,7 @@ QList<Finder::Found> KeyFinder::foundQueries(const QString &typed) const
         const Destination destination = ToResults{kept.text, m_keys.store().api()};
         queries.append(
             {.name = kept.name, .place = tr("Saved query"), .rank = rank, .open = [this, destination] {
-                 Workspace::lead(static_cast<QWidget *>(parent()), destination);
+                 Workspace::lead(m_page, destination);
              }});
     }
     return queries;

@@ -29,6 +29,7 @@ private:
     void searchNextReading();
     [[nodiscard]] QList<Found> foundQueries(const QString &typed) const;
 
+    QWidget *const m_page;
     KeySpace &m_keys;
     WordSearch m_search;
     QString m_typed;

@@ -128,7 +128,7 @@ void KeySpaceView::makeHelpers(const TabContext &tab)
     m_tabs = new KeyTabs(*m_panel, *m_openKey, *m_commands, this);
     m_navigator = new KeyNavigator(tab.location, *m_openKey, *m_browser, *m_panel, *m_tabs, *m_parts, this);
     m_conflicts = new ConflictResolver(*m_openKey, *m_navigator, this);
-    m_external = new ExternalEditor(m_session, m_link, *m_openKey, page, *m_target, this);
+    m_external = new ExternalEditor(m_session, m_link, *m_openKey, page, *m_panel, *m_target, this);
     const auto readVersions = [this] {
         const HistoryPage *const history = m_panel->historyWithVersion();
         return history ? history->readSelectedVersions() : Call<std::vector<Entry>>();

@@ -41,7 +41,7 @@ namespace etcdscope {
 
 MaintenanceTools::MaintenanceTools(OpenTabs &openTabs, Session &session, ClusterMonitor &monitor,
                                    SessionUsage *usage, WriteTarget &target, SheetStack &sheets,
-                                   ClusterActions &actions, ActionRegistry &registry)
+                                   ClusterActions &actions, ActionRegistry &registry, QWidget &workspace)
     : QObject(&sheets)
     , m_openTabs(openTabs)
     , m_session(session)
@@ -57,7 +57,7 @@ MaintenanceTools::MaintenanceTools(OpenTabs &openTabs, Session &session, Cluster
     const auto add = [&](const QByteArray &verb, const QString &text, ActionRegistry::Effect effect,
                          const std::function<void()> &act) {
         QAction *const action = registry.add(
-            sheets.parentWidget(),
+            &workspace,
             {.id = "maintenance." + verb, .text = text, .group = tr("Maintenance"), .effect = effect});
         connect(action, &QAction::triggered, this, act);
         return action;

@@ -30,10 +30,10 @@ class MaintenanceTools final : public QObject
     Q_DISABLE_COPY_MOVE(MaintenanceTools)
 
 public:
-    /// Everything is borrowed. Fills in its part of `actions`, which then belong to the parent of `sheets`.
+    /// Everything is borrowed. Fills in its part of `actions`, which then belong to `workspace`.
     MaintenanceTools(OpenTabs &openTabs, Session &session, ClusterMonitor &monitor, SessionUsage *usage,
                      WriteTarget &target, SheetStack &sheets, ClusterActions &actions,
-                     ActionRegistry &registry);
+                     ActionRegistry &registry, QWidget &workspace);
 
     /// `selected` is the member that the user has selected, or 0.
     void updateActions(quint64 selected);

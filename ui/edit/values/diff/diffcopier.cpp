@@ -51,6 +51,7 @@ CopiedDiff copiedDiffOf(const std::vector<ComparedValues> &keys, bool reveals)
 
 DiffCopier::DiffCopier(QWidget *parent)
     : QObject(parent)
+    , m_owner(parent)
 {
 }
 
@@ -93,18 +94,17 @@ void DiffCopier::copy(std::vector<ComparedValues> keys, Secrets secrets, const Q
     m_comparing = onWorker(
         this, [keys = std::move(keys), secrets] { return copiedDiffOf(keys, secrets == Secrets::Clear); },
         [this, remarks](CopiedDiff copied) {
-            auto *const owner = static_cast<QWidget *>(parent());
             if (!remarks.isEmpty())
                 copied.text.prepend(QLatin1String("# ") + remarks.join(QLatin1String("\n# ")) + u'\n');
             if (copied.keys == 0 && !remarks.isEmpty())
-                return Workspace::say(owner, copyValues(copied.text, copied.exit,
-                                                        tr("Copied the list of keys, without a diff")));
+                return Workspace::say(m_owner, copyValues(copied.text, copied.exit,
+                                                          tr("Copied the list of keys, without a diff")));
             if (copied.keys == 0)
-                return Workspace::say(owner, tr("Nothing was copied: there is no difference"));
+                return Workspace::say(m_owner, tr("Nothing was copied: there is no difference"));
             const QString note = copied.isMasked ? tr("Copied the diff of %Ln key(s), with secrets masked",
                                                       nullptr, copied.keys)
                                                  : tr("Copied the diff of %Ln key(s)", nullptr, copied.keys);
-            Workspace::say(owner, copyValues(copied.text, copied.exit, note));
+            Workspace::say(m_owner, copyValues(copied.text, copied.exit, note));
         });
 }
 

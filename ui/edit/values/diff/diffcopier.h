@@ -38,6 +38,7 @@ public:
               const QStringList &remarks = {});
 
 private:
+    QWidget *const m_owner;
     Call<void> m_comparing;
 };
 

@@ -165,8 +165,9 @@ MarkedText cutInTheMiddle(const QString &text, const QString &cut, const QList<T
     return result;
 }
 
-ResultDelegate::ResultDelegate(int indent, QObject *parent)
-    : QStyledItemDelegate(parent)
+ResultDelegate::ResultDelegate(int indent, ResultTable &table)
+    : QStyledItemDelegate(&table)
+    , m_table(table)
     , m_indent(indent)
 {
 }
@@ -186,8 +187,7 @@ void ResultDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
                            const QModelIndex &index) const
 {
     constexpr int dotSize = 8;
-    const auto &table = static_cast<const ResultTable &>(*parent());
-    const ResultModel &model = table.results();
+    const ResultModel &model = m_table.results();
     QStyleOptionViewItem item = option;
     if (!item.state.testFlag(QStyle::State_Enabled)) // a disabled row is unreadable if painted selected
         item.state.setFlag(QStyle::State_Selected, false);
@@ -211,7 +211,7 @@ void ResultDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
     style.drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
     painter->save();
     painter->setClipRect(item.rect, Qt::IntersectClip);
-    if (table.hasTwoLines()) {
+    if (m_table.hasTwoLines()) {
         constexpr int padding = 4;
         place.setTop(item.rect.top() + padding);
         place.setHeight(item.rect.height() / 2 - padding);

@@ -21,7 +21,7 @@ ResultTable::ResultTable(ResultModel &model, int indent, QWidget *parent)
     , m_model(model)
 {
     setAccessibleName(tr("Results"));
-    setItemDelegate(new ResultDelegate(indent, this));
+    setItemDelegate(new ResultDelegate(indent, *this));
     setVerticalScrollMode(ScrollPerItem);
     setHorizontalScrollMode(ScrollPerPixel);
     connect(&model, &ResultModel::modelReset, ColumnPolicy::of(*this), &ColumnPolicy::forgetWidths);

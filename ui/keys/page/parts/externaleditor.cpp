@@ -71,13 +71,14 @@ struct ExternalEditor::Prepared
     }
 };
 
-ExternalEditor::ExternalEditor(Session &session, Link &link, OpenKey &key, KeyPage &page,
+ExternalEditor::ExternalEditor(Session &session, Link &link, OpenKey &key, KeyPage &page, QWidget &panel,
                                const WriteTarget &target, QObject *parent)
     : QObject(parent)
     , m_session(session)
     , m_link(link)
     , m_key(key)
     , m_page(page)
+    , m_panel(panel)
     , m_target(target)
     , m_status(page.addMessageBar(QStringLiteral("externalStatus")))
     , m_failure(page.addMessageBar(QStringLiteral("externalFailure")))
@@ -175,7 +176,7 @@ void ExternalEditor::confirmAndLaunch(Prepared prepared)
     const bool needsConsent = prepared.isSecret || m_session.settings().environment.isProduction();
     if (!needsConsent || std::exchange(prepared.record.isSensitive, true))
         return launch(prepared);
-    ask(prepared.isReadOnly ? *m_page.parentWidget() : m_page, // a History covers the key's page
+    ask(prepared.isReadOnly ? m_panel : m_page, // a History covers the key's page
         {.name = "externalConsent",
          .title = (prepared.isSecret ? tr("Write the secret %1 from %2 to a temporary file?")
                                      : tr("Write %1 from the production cluster %2 to a temporary file?"))

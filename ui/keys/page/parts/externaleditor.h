@@ -29,8 +29,8 @@ class ExternalEditor final : public QObject
     Q_DISABLE_COPY_MOVE(ExternalEditor)
 
 public:
-    ExternalEditor(Session &session, Link &link, OpenKey &key, KeyPage &page, const WriteTarget &target,
-                   QObject *parent);
+    ExternalEditor(Session &session, Link &link, OpenKey &key, KeyPage &page, QWidget &panel,
+                   const WriteTarget &target, QObject *parent);
 
     void open();
     /// Opens a read-only copy of a version of any key. Its file is never read back, and stays until close().
@@ -69,6 +69,7 @@ private:
     Link &m_link;
     OpenKey &m_key;
     KeyPage &m_page;
+    QWidget &m_panel; // shows the page, or what covers it
     const WriteTarget &m_target;
     MessageBar *m_status;
     MessageBar *m_failure;
