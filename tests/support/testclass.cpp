@@ -32,13 +32,15 @@ RegisteredTest::RegisteredTest(const char *file, Run run)
     Q_ASSERT_X(isNew, "RegisteredTest", "two tests of one name");
 }
 
-void ignoreOffscreenWarnings()
+void handleWindowWarnings()
 {
     // Later, because Qt Test has not installed its own handler yet.
     QTimer::singleShot(0, [] {
         static const QtMessageHandler next = qInstallMessageHandler(
             [](QtMsgType type, const QMessageLogContext &context, const QString &text) {
-                if (!text.startsWith(QLatin1String("This plugin does not support")))
+                if (text.startsWith(QLatin1String("No workspace contains")))
+                    QTest::qVerify(false, "a page was found", qPrintable(text), __FILE__, __LINE__);
+                else if (!text.startsWith(QLatin1String("This plugin does not support")))
                     next(type, context, text);
             });
     });

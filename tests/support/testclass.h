@@ -22,15 +22,15 @@ public:
 };
 
 /// Drops the warnings of the offscreen platform about what it cannot do. They would fill the log, and Qt Test
-/// prints nothing after 2,000 messages.
-void ignoreOffscreenWarnings();
+/// prints nothing after 2,000 messages. Fails the current test if Workspace::lead() or say() finds no page.
+void handleWindowWarnings();
 
 template<class TestClass, class Application> int runTestClass(int argc, char **argv)
 {
     QCoreApplication::setAttribute(Qt::AA_Use96Dpi);
     Application application(argc, argv);
     if (application.inherits("QApplication"))
-        ignoreOffscreenWarnings();
+        handleWindowWarnings();
     TestClass test;
     return QTest::qExec(&test, argc, argv);
 }

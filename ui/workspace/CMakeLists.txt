@@ -58,6 +58,7 @@ etcdscope_module(
   undobutton.h
   undonote.cpp
   undonote.h
+  workspace.cpp
   workspace.h
   workspacespec.h
   writetarget.cpp

@@ -70,23 +70,11 @@ public:
     virtual void showJob(const Job &) { focusFirst(); }
     /// The number on the rail; 0 = none.
     [[nodiscard]] virtual qint64 badge() const { return 0; }
-    /// Leads the user from the workspace that contains `part` to another one.
-    static void lead(QWidget *part, const Destination &destination)
-    {
-        for (; part; part = part->parentWidget()) {
-            if (auto *const workspace = qobject_cast<Workspace *>(part))
-                emit workspace->itemRequested(destination);
-        }
-    }
-
-    /// Shows a message in the status line of the workspace that contains `part`.
-    static void say(QWidget *part, const QString &text)
-    {
-        for (; part; part = part->parentWidget()) {
-            if (auto *const workspace = qobject_cast<Workspace *>(part))
-                emit workspace->messageRequested(text);
-        }
-    }
+    /// Leads the user from the workspace that contains `part` to another one. It is a bug if no workspace
+    /// contains `part`: the program logs a warning, which fails a test.
+    static void lead(QWidget *part, const Destination &destination);
+    /// Shows a message in the status line of the workspace that contains `part`. Warns as lead() does.
+    static void say(QWidget *part, const QString &text);
 
     // What would be lost if the workspace were closed.
 

@@ -3,6 +3,7 @@
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/support/window/changesfixture.h"
+#include "tests/support/window/emptyworkspace.h"
 #include "ui/edit/values/diff/diffcopier.h"
 #include "ui/transfer/transferworkspace.h"
 #include "ui/watch/watchworkspace.h"
@@ -35,7 +36,7 @@ class TestCopyDiff : public QObject, ChangesFixture
     }
     static QByteArray copied(const std::vector<ComparedValues> &keys)
     {
-        QWidget owner;
+        EmptyWorkspace owner;
         return copiedAfter([&] { (new DiffCopier(&owner))->copy(keys); });
     }
     QByteArray byKeyboard(const char *view) const

@@ -2,7 +2,7 @@ etcdscope_window_tests(ui_window)
 etcdscope_test_classes(
   ui_window
   CLASSES actionregistry application commandline commandpalette environmentlook layoutmemory logpanel mainwindow
-          messagestack operationlogmodel question sampleapps sessionview theme
+          messagestack operationlogmodel question sampleapps sessionview theme workspace
   LABELS ui)
 etcdscope_test_classes(
   ui_window
