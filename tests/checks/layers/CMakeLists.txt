@@ -8,7 +8,8 @@ foreach(module ${modules})
   target_link_libraries(corelink PRIVATE ${module})
 endforeach()
 
-etcdscope_tests(layers SOURCES layerrules.cpp layerrules.h modulefile.cpp modulefile.h sourcetext.cpp sourcetext.h)
+etcdscope_tests(layers SOURCES layerrules.cpp layerrules.h modulefile.cpp modulefile.h sourcetext.cpp sourcetext.h
+                               spreadclasses.cpp spreadclasses.h)
 target_compile_definitions(test_layers PRIVATE PROJECT_ROOT="${CMAKE_SOURCE_DIR}" CORE_LINK="$<TARGET_FILE:corelink>")
 add_dependencies(test_layers corelink)
 etcdscope_test_classes(layers CLASSES layers LABELS unit)

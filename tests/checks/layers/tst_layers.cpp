@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/checks/layers/layerrules.h"
 #include "tests/checks/layers/sourcetext.h"
+#include "tests/checks/layers/spreadclasses.h"
 #include "tests/support/testclass.h"
 
 #include <QDir>
@@ -24,6 +25,9 @@ private slots:
     void breachIsFound_data();
     void breachIsFound();
     void commentsAndStringsAreNotCode();
+    void eachClassHasOneSource();
+    void spreadClassIsFound_data();
+    void spreadClassIsFound();
 };
 
 namespace {
@@ -235,6 +239,45 @@ void TestLayers::commentsAndStringsAreNotCode()
         QVERIFY2(!source.code.contains(QLatin1String(gone)), gone);
     QVERIFY(source.code.contains(QLatin1String("keep();")));
     QVERIFY(source.code.contains(QLatin1String("kept();")));
+}
+
+void TestLayers::eachClassHasOneSource()
+{
+    const QStringList spread = spreadClasses(QStringLiteral(PROJECT_ROOT));
+    QVERIFY2(spread.isEmpty(), qPrintable(QLatin1Char('\n') + spread.join(QLatin1Char('\n'))));
+}
+
+void TestLayers::spreadClassIsFound_data()
+{
+    QTest::addColumn<QString>("file");
+    QTest::addColumn<QString>("code");
+    QTest::addColumn<bool>("isSpread");
+    const auto row = [](const char *name, const char *file, const char *code, bool isSpread) {
+        QTest::newRow(name) << QString::fromLatin1(file) << QString::fromLatin1(code) << isSpread;
+    };
+    row("method", "ui/more.cpp", "const QList<int> &Page::rows() const\n{\n}", true);
+    row("constructor", "ui/more.cpp", "Page::Page(int rows)\n{\n}", true);
+    row("destructor", "ui/more.cpp", "Page::~Page() = default;", true);
+    row("operator", "ui/more.cpp", "bool Page::operator==(const Page &) const = default;", true);
+    row("call", "ui/more.cpp", "void f()\n{\n    Page::open();\n}\nconst int rows = Page::count();", false);
+    row("return type", "ui/more.cpp", "Page::Kind kindOf(int row)\n{\n}", false);
+    row("nested class", "ui/more.cpp", "void Page::Row::paint()\n{\n}", false);
+    row("comment", "ui/more.cpp", "/*\nvoid Page::close()\n*/", false);
+    row("table", "ui/more.cpp", "QString FindingText::advice()\n{\n}", false);
+    row("platform", "ui/pagewindows.cpp", "void Page::close()\n{\n}", false);
+    row("named like a platform", "ui/morewindows.cpp", "void Page::close()\n{\n}", true);
+}
+
+void TestLayers::spreadClassIsFound()
+{
+    QFETCH(QString, file);
+    QFETCH(QString, code);
+    QFETCH(bool, isSpread);
+    const QTemporaryDir root;
+    const QString first = QStringLiteral("void Page::open()\n{\n}\nQString FindingText::title()\n{\n}\n");
+    QVERIFY(write(root, {{QStringLiteral("ui/page.cpp"), first}, {file, code}}));
+    QCOMPARE(spreadClasses(root.path()),
+             isSpread ? QStringList{QStringLiteral("Page: %1, ui/page.cpp").arg(file)} : QStringList());
 }
 
 ETCDSCOPE_TEST_MAIN(TestLayers, QCoreApplication)
