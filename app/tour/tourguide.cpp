@@ -5,6 +5,7 @@
 #include "app/tour/troublemenu.h"
 #include "core/connections/session/session.h"
 #include "core/models/searchresults.h"
+#include "ui/keys/browser/keybrowser.h"
 #include "ui/keys/browser/search/conditionsearch.h"
 #include "ui/keys/page/keyspaceview.h"
 #include "ui/keys/page/keysworkspace.h"
@@ -73,13 +74,15 @@ void TourGuide::connectToPages()
         connect(&link->keys().drafts(), &DraftStore::changed, this, &TourGuide::checkEditStep, once);
         connect(&link->keys().journal(), &Journal::added, this, &TourGuide::checkEditAndUndoSteps, once);
     }
-    if (const Workspace *const keys = m_view.workspace("keys")) {
-        for (ConditionSearch *const conditions : keys->findChildren<ConditionSearch *>())
-            connect(&conditions->search(), &QuerySearch::resultsOrStateChanged, this,
-                    &TourGuide::checkSearchStep, once);
-        for (const SearchResults *const results : keys->findChildren<SearchResults *>())
-            connect(&results->fullSearch(), &QuerySearch::resultsOrStateChanged, this,
-                    &TourGuide::checkSearchStep, once);
+    const auto *const keys = qobject_cast<KeysWorkspace *>(m_view.workspace("keys"));
+    for (Link *const link : m_view.session().links()) {
+        const KeySpaceView *const view = keys ? keys->viewOf(link->keys()) : nullptr;
+        if (!view)
+            continue;
+        connect(&view->browser().conditionSearch().search(), &QuerySearch::resultsOrStateChanged, this,
+                &TourGuide::checkSearchStep, once);
+        connect(&view->browser().textResults().fullSearch(), &QuerySearch::resultsOrStateChanged, this,
+                &TourGuide::checkSearchStep, once);
     }
     if (const auto *const watch = qobject_cast<WatchWorkspace *>(m_view.workspace("watch")))
         connect(watch, &WatchWorkspace::eventChosen, this, &TourGuide::markWatchStepDone, once);

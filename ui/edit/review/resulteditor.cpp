@@ -107,7 +107,7 @@ void ResultEditor::goToConflict(qsizetype conflict)
 
 int ResultEditor::lineOfBlock(const QTextBlock &block) const
 {
-    return findChild<SoftBreaks *>()->lineOf(block);
+    return softBreaks().lineOf(block);
 }
 
 qsizetype ResultEditor::conflictAtCursor() const

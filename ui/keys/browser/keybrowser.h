@@ -57,6 +57,8 @@ public:
     [[nodiscard]] QWidget *lists() const;
     [[nodiscard]] KeyTreeView &tree() { return *m_tree; }
     [[nodiscard]] SearchBar &search() { return *m_search; }
+    [[nodiscard]] const SearchResults &textResults() const { return *m_found; }
+    [[nodiscard]] ConditionSearch &conditionSearch() const { return *m_conditions; }
     [[nodiscard]] DirectoryOpener &opener() { return *m_opener; }
     /// It knows which keys an action on the results means, and why one is not available.
     [[nodiscard]] ResultBar &resultBar() const { return *m_bar; }

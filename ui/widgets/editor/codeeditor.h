@@ -203,6 +203,8 @@ signals:
     void commandRefused(const QString &reason);
 
 protected:
+    [[nodiscard]] const SoftBreaks &softBreaks() const { return *m_breaks; }
+
     bool event(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void inputMethodEvent(QInputMethodEvent *event) override;
