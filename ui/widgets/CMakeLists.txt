@@ -95,10 +95,8 @@ etcdscope_module(
   hex/hexaccessible.h
   hex/hexedits.cpp
   hex/hexedits.h
-  hex/hexinput.cpp
   hex/hexlayout.cpp
   hex/hexlayout.h
-  hex/hexpainting.cpp
   hex/hexview.cpp
   hex/hexview.h
   layout/card.cpp
