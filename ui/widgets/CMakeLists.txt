@@ -32,15 +32,12 @@ etcdscope_module(
   accessibility/systemkeys.h
   accessibility/taborder.cpp
   accessibility/taborder.h
+  editor/autoindent.cpp
+  editor/autoindent.h
   editor/brackets.cpp
   editor/brackets.h
   editor/codeeditor.cpp
   editor/codeeditor.h
-  editor/codeeditorcommands.cpp
-  editor/codeeditorendings.cpp
-  editor/codeeditorinput.cpp
-  editor/codeeditorpainting.cpp
-  editor/codeeditorreplace.cpp
   editor/configoutline.cpp
   editor/configoutline.h
   editor/diffrows.cpp
@@ -51,6 +48,8 @@ etcdscope_module(
   editor/editormasks.h
   editor/editoroptions.cpp
   editor/editoroptions.h
+  editor/editorpainter.cpp
+  editor/editorpainter.h
   editor/findbar.cpp
   editor/findbar.h
   editor/folding.cpp
@@ -59,6 +58,8 @@ etcdscope_module(
   editor/gutter.h
   editor/indentation.cpp
   editor/indentation.h
+  editor/lineendings.cpp
+  editor/lineendings.h
   editor/linerow.cpp
   editor/linerow.h
   editor/maskcopier.cpp
@@ -79,6 +80,12 @@ etcdscope_module(
   editor/syntaxcolours.h
   editor/tabcapture.cpp
   editor/tabcapture.h
+  editor/textloader.cpp
+  editor/textloader.h
+  editor/textposition.cpp
+  editor/textposition.h
+  editor/textsnapshot.cpp
+  editor/textsnapshot.h
   editor/valueclipboard.cpp
   editor/valueclipboard.h
   fields/charsetbox.cpp

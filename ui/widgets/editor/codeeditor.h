@@ -1,21 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/async/slicer.h"
 #include "core/text/charset.h"
 #include "core/values/content/decodingerror.h"
-#include "core/values/content/secrets/textmasks.h"
-#include "core/values/content/textreader.h"
 #include "ui/widgets/editor/editorcommand.h"
+#include "ui/widgets/editor/editorpainter.h"
 #include "ui/widgets/editor/indentation.h"
+#include "ui/widgets/editor/lineendings.h"
 #include "ui/widgets/editor/spacedtextedit.h"
-#include "ui/widgets/editor/syntaxcolours.h"
+#include "ui/widgets/editor/textloader.h"
+#include "ui/widgets/editor/textposition.h"
+#include "ui/widgets/editor/textsnapshot.h"
 
 #include <QByteArray>
-#include <QElapsedTimer>
 
 #include <functional>
-#include <optional>
 #include <vector>
 
 namespace etcdscope {
@@ -27,22 +26,6 @@ class MaskView;
 class SoftBreaks;
 struct TextReplacement;
 
-/// Part of the document, in positions of QTextCursor.
-struct TextStretch
-{
-    int from = 0;
-    int to = 0;
-
-    bool operator==(const TextStretch &) const = default;
-};
-
-/// A line and a column as the user counts them: from 1, in characters.
-struct TextPosition
-{
-    int line = 1;
-    int column = 1;
-};
-
 /// A place that is underlined as wrong. Line and column count as in TextPosition.
 struct ProblemMark
 {
@@ -50,28 +33,6 @@ struct ProblemMark
     qsizetype column = 0;
     qsizetype length = 1; ///< ends with its line at the latest
     bool isError = true;  ///< otherwise a warning
-};
-
-/// The editor's text at one moment. It can be converted to bytes or searched on any thread.
-struct TextSnapshot
-{
-    QString raw;                 ///< QTextDocument::toRawText()
-    std::vector<int> softStarts; ///< SoftBreaks::starts()
-    LineEnding ending = LineEnding::Lf;
-    std::vector<LineEnding> endings = {}; ///< of every line if they are mixed
-    TextMasks masks = {};
-
-    /// Returns the text as it is shown, with its masks. Lines end with '\n', and there are no soft breaks.
-    [[nodiscard]] QString text() const;
-    /// With the secrets in place of their masks.
-    [[nodiscard]] QByteArray bytes() const;
-    /// Like text(), with the secrets in place of their masks, and where those are. Empty if there is no mask.
-    [[nodiscard]] UnmaskedText unmasked() const
-    {
-        return masks.isEmpty() ? UnmaskedText() : masks.restore(text().toUtf8());
-    }
-    /// Converts ascending positions in text() to positions of QTextCursor.
-    void mapToDocument(std::vector<TextReplacement> &matches) const;
 };
 
 /// Shows and edits a value as text, with line numbers and colours. The bytes stay exact: bytes() returns
@@ -121,19 +82,19 @@ public:
     /// Says whether the user may edit. The editor stays read-only if the value cannot be edited as text.
     void setEditable(bool editable);
     [[nodiscard]] bool isEditable() const { return m_editable; }
-    [[nodiscard]] bool canEditValue() const { return m_form.exact && !m_truncated && !isLoading(); }
+    [[nodiscard]] bool canEditValue() const { return m_loader.form().exact && !m_truncated && !isLoading(); }
 
     /// The character set in which the text will be stored. Characters that it does not have cannot be typed
     /// or pasted. setBytes() and bytes() are always UTF-8.
     void setCharset(Charset charset) { m_charset = charset; }
 
     /// While a value is still loading, not final before loaded().
-    [[nodiscard]] TextObstacle obstacle() const { return m_form.obstacle; }
-    [[nodiscard]] qsizetype obstacleOffset() const { return m_form.obstacleOffset; }
+    [[nodiscard]] TextObstacle obstacle() const { return m_loader.form().obstacle; }
+    [[nodiscard]] qsizetype obstacleOffset() const { return m_loader.form().obstacleOffset; }
     /// The line ending of every line, unless they are mixed. Pasted lines get it too, except in a value that
     /// had no line ending.
-    [[nodiscard]] LineEnding lineEnding() const;
-    [[nodiscard]] bool mixesLineEndings() const;
+    [[nodiscard]] LineEnding lineEnding() const { return m_endings.usual(); }
+    [[nodiscard]] bool mixesLineEndings() const { return m_endings.areMixed(); }
     [[nodiscard]] bool isTruncated() const { return m_truncated; }
     [[nodiscard]] bool isLoading() const;
     [[nodiscard]] int loadedPercent() const;
@@ -220,30 +181,19 @@ protected:
 
 private:
     friend class EditorMasks;
-    friend class MaskView;
-    friend class SelectedLines;
 
+    /// Whether the present change of the text or the cursor is the program's, and not the user's.
+    [[nodiscard]] bool isSettingText() const { return m_settingText || m_loader.isAppending(); }
     void clearForLoading();
     void loadText(const QByteArray &shown);
     void replaceMasks(const std::vector<TextReplacement> &replacements, bool joinsLastStep);
     void applyReplacements(const std::vector<TextReplacement> &replacements, bool joinsLastStep);
-    [[nodiscard]] int columnsOf(QStringView text, qsizetype at) const;
-    [[nodiscard]] TextPosition countPosition(int position, bool countsSecrets) const;
-    [[nodiscard]] bool loadMore();
     void keyPressedWhileLoading(const QKeyEvent &event);
-    void append(const TextForm &piece);
     void finishLoading();
-    [[nodiscard]] QTextCursor cursorAt(qsizetype line, qsizetype column) const;
     void updateSelections();
     void updateReadOnly();
     void updateGutter();
     void placeGutter();
-    void paintGutter(QPainter &painter, const QRect &area);
-    void paintMarks();
-    void paintFoldsAndMasks();
-    [[nodiscard]] static QString foldLabel(const QTextBlock &head);
-    void paintLineEndings();
-    void colourVisible();
     void updateLook();
     void applyOptions();
     void updateWrapping();
@@ -251,34 +201,22 @@ private:
     void goToBracket();
     void typeTab(bool backwards);
     [[nodiscard]] bool typeClosingBracket(const QString &typed);
-    [[nodiscard]] QString indentBefore(int position) const;
     void breakLine();
-    [[nodiscard]] bool hasLineEndingOutside(const QTextCursor &selection) const;
-    void adoptLineEndings(const TextForm &form);
-    [[nodiscard]] static LineEnding endingBefore(const QTextBlock &block, LineEnding usual);
-    [[nodiscard]] LineEnding endingOfLineAt(int position) const;
-    [[nodiscard]] std::vector<LineEnding> endingsBetween(int from, int to) const;
-    void insertLineEnding(QTextCursor &cursor, LineEnding ending) const;
-    void insertLines(QTextCursor &cursor, const TextForm &form) const;
     [[nodiscard]] bool admits(const QString &text);
     [[nodiscard]] bool admitsTyped(const QString &text);
     [[nodiscard]] bool admits(const std::vector<TextReplacement> &replacements);
     void crossSoftBreak(const QKeyEvent &event);
 
     QByteArray m_bytes;
-    TextForm m_form; // without its `text`, which is in the document
-    std::optional<TextReader> m_reader;
-    Slicer m_loading;
-    QElapsedTimer m_announced;
     std::function<void()> m_whenLoaded; // puts the cursor where the user wanted it in the whole text
     SoftBreaks *m_breaks;
+    LineEndings m_endings;
+    TextLoader m_loader;
     Folding *m_folding;
     Gutter *m_gutter;
     EditorMasks *m_masks;
     MaskView *m_maskView;
-    std::vector<std::pair<QTextCursor, bool>> m_problems; // with ProblemMark::isError
-    SyntaxColours m_colours;
-    std::vector<TextStretch> m_marks;
+    EditorPainter m_painter;
     TextSyntax m_syntax = TextSyntax::Plain;
     Charset m_charset = Charset::Utf8;
     Indentation m_indentation;

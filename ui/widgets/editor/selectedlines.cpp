@@ -2,7 +2,9 @@
 #include "ui/widgets/editor/selectedlines.h"
 
 #include "ui/widgets/editor/codeeditor.h"
+#include "ui/widgets/editor/editormasks.h"
 #include "ui/widgets/editor/folding.h"
+#include "ui/widgets/editor/lineendings.h"
 #include "ui/widgets/editor/softbreaks.h"
 
 #include <QTextBlock>
@@ -19,12 +21,16 @@ QString leadingWhitespace(const QString &line)
     return line.first(end - line.begin());
 }
 
-SelectedLines::SelectedLines(CodeEditor &editor)
+SelectedLines::SelectedLines(CodeEditor &editor, const SoftBreaks &breaks, const LineEndings &endings,
+                             Folding &folding)
     : m_editor(editor)
+    , m_breaks(breaks)
+    , m_endings(endings)
+    , m_folding(folding)
 {
     const QTextCursor cursor = editor.textCursor();
-    m_first = editor.m_breaks->lineOf(editor.document()->findBlock(cursor.selectionStart()));
-    int last = editor.m_breaks->lineOf(editor.document()->findBlock(cursor.selectionEnd()));
+    m_first = m_breaks.lineOf(editor.document()->findBlock(cursor.selectionStart()));
+    int last = m_breaks.lineOf(editor.document()->findBlock(cursor.selectionEnd()));
     if (last > m_first && cursor.selectionEnd() == startOf(last))
         --last;
     m_last = lastLineOfFold(last);
@@ -38,7 +44,7 @@ int SelectedLines::startOf(int line) const
 {
     if (line == 0)
         return m_editor.document()->characterAt(0) == QChar::ByteOrderMark ? 1 : 0;
-    return m_editor.m_breaks->blockOfLine(line).position();
+    return m_breaks.blockOfLine(line).position();
 }
 
 int SelectedLines::endOf(int line) const
@@ -49,7 +55,7 @@ int SelectedLines::endOf(int line) const
 
 int SelectedLines::positionOf(int line, qsizetype column) const
 {
-    const std::vector<int> &starts = m_editor.m_breaks->starts();
+    const std::vector<int> &starts = m_breaks.starts();
     const int start = startOf(line);
     int position = start + int(column);
     for (auto next = std::ranges::upper_bound(starts, start); next != starts.end() && *next <= position;
@@ -64,7 +70,7 @@ int SelectedLines::lastLineOfFold(int line) const
     while (Folding::isFolded(block))
         block = block.next();
     const bool isAfterFinalNewline = !block.isVisible() && block.length() == 1 && !block.next().isValid();
-    return std::max(line, m_editor.m_breaks->lineOf(isAfterFinalNewline ? block.previous() : block));
+    return std::max(line, m_breaks.lineOf(isAfterFinalNewline ? block.previous() : block));
 }
 
 QTextCursor SelectedLines::rangeOf(int first, int last) const
@@ -78,22 +84,22 @@ QTextCursor SelectedLines::rangeOf(int first, int last) const
 QStringList SelectedLines::textOf(int first, int last) const
 {
     const QString raw = rangeOf(first, last).selectedText();
-    return SoftBreaks::joined(raw, m_editor.m_breaks->starts(), startOf(first)).split(u'\n');
+    return SoftBreaks::joined(raw, m_breaks.starts(), startOf(first)).split(u'\n');
 }
 
 std::vector<LineEnding> SelectedLines::endingsOf(int first, int last) const
 {
-    std::vector<LineEnding> endings = m_editor.endingsBetween(startOf(first), endOf(last));
-    endings.resize(last - first + 1, m_editor.endingOfLineAt(endOf(last)));
+    std::vector<LineEnding> endings = m_endings.between(startOf(first), endOf(last));
+    endings.resize(last - first + 1, m_endings.ofLineAt(endOf(last)));
     return endings;
 }
 
 void SelectedLines::unfold(int first, int last)
 {
     const int end = endOf(last);
-    for (QTextBlock block = m_editor.m_breaks->blockOfLine(first); block.isValid() && block.position() <= end;
+    for (QTextBlock block = m_breaks.blockOfLine(first); block.isValid() && block.position() <= end;
          block = block.next())
-        m_editor.m_folding->unfold(block);
+        m_folding.unfold(block);
 }
 
 /// `changes` must be sorted by position.
@@ -151,7 +157,7 @@ void SelectedLines::outdent()
 
 QString SelectedLines::toggleComment()
 {
-    switch (m_editor.m_syntax) {
+    switch (m_editor.syntax()) {
     case TextSyntax::Json:
     case TextSyntax::Notation:
     case TextSyntax::Facts:
@@ -239,10 +245,11 @@ void SelectedLines::replace(QTextCursor range, const QStringList &lines, std::ve
     QTextCursor undoPosition = m_editor.textCursor();
     undoPosition.beginEditBlock();
     range.removeSelectedText();
-    m_editor.insertLines(range, form);
+    m_endings.insertLines(range, form);
     undoPosition.endEditBlock();
     const auto shifted = [this, shift](const TextPosition &from) {
-        const QTextCursor to = m_editor.cursorAt(from.line + shift, from.column);
+        const QTextCursor to =
+            textCursorAt(m_breaks, m_editor.masks().table(), from.line + shift, from.column);
         return to.isNull() ? m_editor.document()->characterCount() - 1 : to.position();
     };
     range.setPosition(shifted(anchor));
@@ -258,7 +265,7 @@ void SelectedLines::move(bool up)
     if (up ? m_first == 0 || m_last > lastMovable : m_last >= lastMovable)
         return;
     int first = up ? m_first - 1 : m_first;
-    while (first > 0 && !m_editor.m_breaks->blockOfLine(first).isVisible())
+    while (first > 0 && !m_breaks.blockOfLine(first).isVisible())
         --first;
     const int last = up ? m_last : lastLineOfFold(m_last + 1);
     unfold(first, last);

@@ -10,6 +10,9 @@
 namespace etcdscope {
 
 class CodeEditor;
+class Folding;
+class LineEndings;
+class SoftBreaks;
 
 /// Edits the whole lines that an editor's selection touches, including a fold at its end. Create one object
 /// per edit; the constructor unfolds the lines. An edit is one undo step, and keeps every line's ending.
@@ -18,7 +21,7 @@ class SelectedLines final
     Q_DECLARE_TR_FUNCTIONS(SelectedLines)
 
 public:
-    explicit SelectedLines(CodeEditor &editor);
+    SelectedLines(CodeEditor &editor, const SoftBreaks &breaks, const LineEndings &endings, Folding &folding);
 
     [[nodiscard]] int size() const { return endOf(m_last) - startOf(m_first); }
 
@@ -54,6 +57,9 @@ private:
     void replace(QTextCursor range, const QStringList &lines, std::vector<LineEnding> endings, int shift);
 
     CodeEditor &m_editor;
+    const SoftBreaks &m_breaks;
+    const LineEndings &m_endings;
+    Folding &m_folding;
     int m_first = 0; // lines count from 0
     int m_last = 0;
 };

@@ -22,14 +22,20 @@ class SpacedTextEdit : public QPlainTextEdit
 public:
     explicit SpacedTextEdit(QWidget *parent = nullptr);
 
-protected:
-    bool viewportEvent(QEvent *event) override;
-    void paintEvent(QPaintEvent *event) override;
+    // Public for the classes that paint into the viewport.
+    using QPlainTextEdit::blockBoundingGeometry;
+    using QPlainTextEdit::blockBoundingRect;
+    using QPlainTextEdit::contentOffset;
+    using QPlainTextEdit::firstVisibleBlock;
 
     /// Where the lines of a block are in the viewport, without the margin below the last block.
     [[nodiscard]] QRectF linesRect(const QTextBlock &block) const;
     /// Extends a rectangle around the characters of a line by the line spacing above and below them.
     [[nodiscard]] QRectF withLineSpace(const QRectF &characters) const;
+
+protected:
+    bool viewportEvent(QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
 
 private:
     [[nodiscard]] QPointF snapToNearestLine(const QPointF &point) const;
