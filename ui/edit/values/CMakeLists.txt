@@ -17,6 +17,8 @@ etcdscope_module(
   linetext.h
   objecttext.cpp
   objecttext.h
+  problemdisplay.cpp
+  problemdisplay.h
   secretbutton.cpp
   secretbutton.h
   secretcover.cpp
@@ -27,21 +29,22 @@ etcdscope_module(
   valuebar.h
   valueeditor.cpp
   valueeditor.h
-  valueeditorcommands.cpp
-  valueeditorformats.cpp
-  valueeditorinput.cpp
-  valueeditorproblems.cpp
-  valueeditorsecrets.cpp
   valuefiles.cpp
   valuefiles.h
   valuefinder.cpp
   valuefinder.h
+  valueinput.cpp
+  valueinput.h
+  valuemasks.cpp
+  valuemasks.h
   valuenote.cpp
   valuenote.h
   valueproblems.cpp
   valueproblems.h
   valuereader.cpp
   valuereader.h
+  viewerchoice.cpp
+  viewerchoice.h
   diff/changesummary.cpp
   diff/changesummary.h
   diff/changesummarylabel.cpp
@@ -64,6 +67,9 @@ etcdscope_module(
   viewers/imageview.h
   viewers/valueviewer.cpp
   viewers/valueviewer.h
+  viewers/viewer.h
+  viewers/viewerstack.cpp
+  viewers/viewerstack.h
   USES
   core/base
   core/values/content

@@ -2,31 +2,50 @@
 #include "ui/edit/values/valueeditor.h"
 
 #include "core/base/async/onworker.h"
+#include "core/edit/writes/keyspace.h"
+#include "core/values/content/configfields.h"
+#include "core/values/content/configline.h"
+#include "core/values/content/encryption/encryption.h"
+#include "core/values/content/json/jsonformat.h"
+#include "core/values/content/json/nestedjson.h"
+#include "core/values/content/secrets/secretrules.h"
+#include "core/values/kubernetes/valuemarks.h"
+#include "ui/edit/values/formatmenu.h"
 #include "ui/edit/values/gotolinebar.h"
+#include "ui/edit/values/objecttext.h"
 #include "ui/edit/values/valueanalysis.h"
 #include "ui/edit/values/valuebar.h"
 #include "ui/edit/values/valuefinder.h"
+#include "ui/edit/values/valueinput.h"
+#include "ui/edit/values/valuemasks.h"
 #include "ui/edit/values/valuenote.h"
 #include "ui/edit/values/valueproblems.h"
 #include "ui/edit/values/valuereader.h"
+#include "ui/edit/values/viewerchoice.h"
 #include "ui/edit/values/viewers/credentialview.h"
 #include "ui/edit/values/viewers/hexinspector.h"
-#include "ui/edit/values/viewers/imageview.h"
+#include "ui/edit/values/viewers/viewer.h"
+#include "ui/edit/values/viewers/viewerstack.h"
+#include "ui/text/decodingtext.h"
 #include "ui/widgets/accessibility/taborder.h"
 #include "ui/widgets/editor/codeeditor.h"
 #include "ui/widgets/editor/editormasks.h"
 #include "ui/widgets/editor/findbar.h"
-#include "ui/widgets/editor/tabcapture.h"
 #include "ui/widgets/fields/filterfield.h"
 #include "ui/widgets/hex/hexview.h"
+#include "ui/widgets/lists/viewhint.h"
+#include "ui/widgets/menubutton.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/problemlist.h"
 
-#include <QHBoxLayout>
-#include <QStackedWidget>
+#include <QBoxLayout>
+#include <QKeyEvent>
+#include <QMenu>
 
+#include <algorithm>
+#include <optional>
 #include <utility>
 
 namespace etcdscope {
@@ -35,61 +54,47 @@ namespace {
 
 constexpr int commitPause = 200; // milliseconds
 
+// Up to this many bytes, formatting JSON or converting line endings edits the text in place. A longer text is
+// reloaded piece by piece.
+constexpr qsizetype maxRewrittenAtOnce = 128 * 1024;
+
+bool masksAlike(const SecretRules *one, const SecretRules *other)
+{
+    if (!one || !other)
+        return one == other;
+    return one->revealsAll() == other->revealsAll() && one->patterns() == other->patterns();
+}
+
 } // namespace
 
 ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     : QWidget(parent)
-    , m_viewer(viewerOf(textViewer))
     , m_analysis(new ValueAnalysis(this))
     , m_bar(new ValueBar(name, this))
     , m_noteBar(new MessageBar(this))
     , m_objectNote(new NoteLine(Glyph::Information, name + QLatin1String("ObjectNote"), this))
     , m_findBar(new FindBar(name + QLatin1String("Find"), this))
     , m_finder(new ValueFinder(*m_findBar, this))
-    , m_stack(new QStackedWidget(this))
-    , m_text(new CodeEditor(this))
-    , m_reader(new ValueReader(this))
-    , m_credential(new CredentialView(this))
-    , m_image(new ImageView(this))
-    , m_hex(new HexView(this))
-    , m_cover(new CodeEditor(this))
-    , m_inspector(new HexInspector(*m_hex, name + QLatin1String("Inspector"), this))
-    , m_note(new ValueNote(*m_noteBar, *m_text, *m_reader, this))
-    , m_problems(new ValueProblems([this] { return validation(); }, this))
+    , m_viewers(new ViewerStack(name, m_document, this))
+    , m_input(new ValueInput(*m_viewers, this))
+    , m_masks(new ValueMasks(m_document, *m_viewers->text(), *m_viewers->reader(), *m_viewers->cover(), this))
+    , m_note(new ValueNote(*m_noteBar, *m_viewers->text(), *m_viewers->reader(), this))
+    , m_problems(new ValueProblems([this] { return m_problemDisplay.validation(); }, this))
     , m_problemList(new ProblemList(name, this))
+    , m_problemDisplay(m_document, *m_problems, *m_viewers, *m_problemList)
 {
     setObjectName(name + QLatin1String("Editor"));
     setProperty(FilterField::takesFindProperty, true);
     m_noteBar->setObjectName(name + QLatin1String("Note"));
-    m_text->setObjectName(name + QLatin1String("Text"));
-    m_text->setAccessibleName(tr("Value as text"));
-    m_reader->setObjectName(name + QLatin1String("Reader"));
-    m_credential->setObjectName(name + QLatin1String("Credential"));
-    m_image->setObjectName(name + QLatin1String("Image"));
-    m_hex->setObjectName(name + QLatin1String("Hex"));
-    m_cover->setObjectName(name + QLatin1String("Cover"));
-    m_cover->setAccessibleName(tr("Masked value"));
-    for (QAbstractScrollArea *const viewer :
-         std::initializer_list<QAbstractScrollArea *>{m_text, m_reader, m_credential, m_hex, m_cover}) {
-        m_stack->addWidget(viewer);
-        viewer->setFrameShape(QFrame::NoFrame);
-        viewer->installEventFilter(this);
-        viewer->viewport()->installEventFilter(this);
-        viewer->setAcceptDrops(true);
-    }
-    m_stack->addWidget(m_image);
-    m_image->installEventFilter(this);
-    m_image->setAcceptDrops(true);
-    m_image->setProperty("readOnly", true);                     // see installReadOnlyHint()
-    m_stack->setMinimumHeight(2 * fontMetrics().lineSpacing()); // in a low window, the rows below still fit
+    m_viewers->setMinimumHeight(2 * fontMetrics().lineSpacing()); // in a low window, the rows below still fit
     m_problemList->setContentsMargins(16, 2, 12, 2);
     m_problemList->setBackgroundRole(QPalette::AlternateBase);
     m_problemList->setAutoFillBackground(true);
-    m_inspector->hide();
+    m_viewers->inspector()->hide();
     framePage(*this, {.header = m_bar,
                       .facts = m_findBar,
-                      .content = m_stack,
-                      .notes = {m_problemList, m_inspector, m_objectNote, m_noteBar}});
+                      .content = m_viewers,
+                      .notes = {m_problemList, m_viewers->inspector(), m_objectNote, m_noteBar}});
 
     m_commit.setSingleShot(true);
     m_commit.setInterval(commitPause);
@@ -104,20 +109,22 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     connect(m_note, &ValueNote::placeRequested, this, [this, switchTo](const DecodingError &error) {
         switchTo(error.line > 0 ? textViewer : hexViewer);
         if (error.line > 0)
-            shownText()->goTo(error.line, error.column);
+            m_viewers->chosenText()->goTo(error.line, error.column);
         else
-            m_hex->select(error.offset, error.offset);
+            m_viewers->hex()->select(error.offset, error.offset);
     });
     connectProblems();
     connectViewers();
     connectFormats();
     connectMasks();
+    connectInput();
     connect(m_findBar, &FindBar::closed, this, &ValueEditor::focusViewer);
 }
 
 void ValueEditor::connectViewers()
 {
-    for (CodeEditor *const viewer : std::initializer_list<CodeEditor *>{m_text, m_reader, m_credential}) {
+    for (CodeEditor *const viewer : std::initializer_list<CodeEditor *>{
+             m_viewers->text(), m_viewers->reader(), m_viewers->credential()}) {
         connect(viewer, &CodeEditor::loaded, this, [this] {
             updateNote();
             updateDetection();
@@ -136,9 +143,9 @@ void ValueEditor::connectViewers()
         connect(viewer, &CodeEditor::commandRefused, this, &ValueEditor::showRefusal);
         connect(viewer, &CodeEditor::cursorPositionChanged, this, &ValueEditor::statusChanged);
     }
-    connect(m_hex, &HexView::dataEdited, this, [this] { hold(m_hex->data().size()); });
-    connect(m_hex, &HexView::undoExhausted, this, &ValueEditor::undoReplacement);
-    connect(m_hex, &HexView::redoExhausted, this, &ValueEditor::redoReplacement);
+    connect(m_viewers->hex(), &HexView::dataEdited, this, [this] { hold(m_viewers->hex()->data().size()); });
+    connect(m_viewers->hex(), &HexView::undoExhausted, this, &ValueEditor::undoReplacement);
+    connect(m_viewers->hex(), &HexView::redoExhausted, this, &ValueEditor::redoReplacement);
 }
 
 ValueEditor::~ValueEditor()
@@ -156,22 +163,22 @@ void ValueEditor::lendControls(QBoxLayout &header, QBoxLayout &footer)
     for (QWidget *const part : std::as_const(m_lent)) {
         part->setVisible(isVisible());
         part->setProperty(FilterField::takesFindProperty, true);
-        part->installEventFilter(this); // Ctrl+Z on these buttons must not take back a write
+        part->installEventFilter(m_input); // Ctrl+Z on these buttons must not take back a write
     }
 }
 
 void ValueEditor::openValue(const QByteArray &value, const QByteArray &viewer, const Encoding &encoding)
 {
     m_document.open(value, encoding);
-    m_expandsStrings = false;
-    m_showsSecrets = false;
+    m_viewers->setNestedJson(NestedJson::AsStrings);
+    m_masks->setRevealed(false);
     if (m_lineBar)
         m_lineBar->hide();
     reload();
-    m_reader->setBytes({});
-    m_text->moveCursor(QTextCursor::Start); // the place in the former value means nothing here
-    m_hex->select(0, 0);
-    showIn(viewer.isEmpty() ? suitableViewer() : viewer);
+    m_viewers->reader()->setBytes({});
+    m_viewers->text()->moveCursor(QTextCursor::Start); // the place in the former value means nothing here
+    m_viewers->hex()->select(0, 0);
+    showIn(viewer.isEmpty() ? suitableViewer(m_document) : viewer);
     m_awaitsEncoding = viewer.isEmpty() && m_analysis->encoding().isAutomatic();
     m_problems->clear();
 }
@@ -185,19 +192,19 @@ void ValueEditor::setValue(const QByteArray &value)
 
 void ValueEditor::present(const QByteArray &value)
 {
-    const bool textIsFresh = m_filled.contains(textViewer) && !m_held && value == m_document.bytes();
-    const bool hexIsFresh = m_filled.contains(hexViewer) && m_hex->data() == value;
-    const bool isFresh =
-        m_viewer.decodes() || m_viewer.isRich() || (m_viewer.id == hexViewer ? hexIsFresh : textIsFresh);
-    if (value == m_document.bytes() && (isFresh || shownWidget() == m_cover))
+    const bool textIsFresh = m_viewers->isFilled(textViewer) && !m_held && value == m_document.bytes();
+    const bool hexIsFresh = m_viewers->isFilled(hexViewer) && m_viewers->hex()->data() == value;
+    const bool isFresh = m_viewers->chosen().decodes() || m_viewers->chosen().isRich() ||
+                         (m_viewers->chosen().id == hexViewer ? hexIsFresh : textIsFresh);
+    if (value == m_document.bytes() && (isFresh || m_viewers->currentWidget() == m_viewers->cover()))
         return;
     m_document.setBytes(value);
     reload();
     if (textIsFresh)
-        m_filled.insert(textViewer);
+        m_viewers->markFilled(textViewer);
     if (hexIsFresh)
-        m_filled.insert(hexViewer);
-    showIn(m_viewer.id);
+        m_viewers->markFilled(hexViewer);
+    showIn(m_viewers->chosen().id);
 }
 
 void ValueEditor::replaceValue(const QByteArray &value)
@@ -211,16 +218,13 @@ void ValueEditor::replaceValue(const QByteArray &value)
 /// Another value ends the viewer's own redo steps. So they are done now, and the latest text can come back.
 void ValueEditor::keepRedoOfViewer()
 {
-    const bool isHex = m_viewer.id == hexViewer;
-    const auto canRedoThere = [&] {
-        return isHex ? m_hex->canRedo() : shownText()->document()->isRedoAvailable();
-    };
-    if (!canRedoThere())
+    Viewer &viewer = m_viewers->viewer();
+    if (!viewer.canRedo())
         return;
     {
-        const QSignalBlocker quiet(shownWidget());
-        while (canRedoThere())
-            isHex ? m_hex->redo() : shownText()->document()->redo();
+        const QSignalBlocker quiet(m_viewers->currentWidget());
+        while (viewer.canRedo())
+            viewer.redo();
     }
     hold(0);
     flush();
@@ -229,7 +233,7 @@ void ValueEditor::keepRedoOfViewer()
 void ValueEditor::undoReplacement()
 {
     flush();
-    if (!m_document.canUndo() || !m_editable)
+    if (!m_document.canUndo() || !isEditable())
         return;
     keepRedoOfViewer();
     const bool hasStep = m_document.hasUndoStep();
@@ -243,7 +247,7 @@ void ValueEditor::undoReplacement()
 void ValueEditor::redoReplacement()
 {
     flush();
-    if (!m_document.canRedo() || !m_editable)
+    if (!m_document.canRedo() || !isEditable())
         return;
     const QByteArray later = m_document.takeRedoStep();
     emit restoring(later);
@@ -253,16 +257,12 @@ void ValueEditor::redoReplacement()
 
 bool ValueEditor::canUndo() const
 {
-    const bool inViewer =
-        m_viewer.id == hexViewer ? m_hex->canUndo() : shownText()->document()->isUndoAvailable();
-    return m_editable && (inViewer || m_document.canUndo());
+    return isEditable() && (m_viewers->viewer().canUndo() || m_document.canUndo());
 }
 
 bool ValueEditor::canRedo() const
 {
-    const bool inViewer =
-        m_viewer.id == hexViewer ? m_hex->canRedo() : shownText()->document()->isRedoAvailable();
-    return m_editable && (inViewer || m_document.canRedo());
+    return isEditable() && (m_viewers->viewer().canRedo() || m_document.canRedo());
 }
 
 const QByteArray &ValueEditor::value()
@@ -275,32 +275,16 @@ void ValueEditor::flush()
 {
     if (!m_held)
         return;
-    const TypedEdit edit = m_viewer.id == hexViewer ? TypedEdit{m_hex->data()} : editReader()();
+    const TypedEdit edit = m_viewers->viewer().editReader()();
     commit(edit.bytes, edit.error);
-}
-
-/// Returns a function for any thread that makes the bytes of the text as it is now. It also keeps the text's
-/// masks, so that they are in place before anybody else sees those bytes.
-std::function<TypedEdit()> ValueEditor::editReader() const
-{
-    const bool decodes = m_viewer.decodes();
-    const bool needsText = !shownText()->masks().table().isEmpty() || (!decodes && m_text->isModified());
-    return [document = m_document, encode = decodes ? m_reader->encoder() : nullptr,
-            text = needsText ? shownText()->snapshot() : TextSnapshot(), syntax = shownText()->syntax(),
-            // All undone: the very bytes that were given, which others share.
-            unedited = decodes || m_text->isModified() ? std::nullopt : std::optional(m_text->bytes())] {
-        TypedEdit edit = encode ? encode() : TypedEdit{unedited ? *unedited : text.bytes()};
-        document.keepMasks(text.unmasked(), syntax, encode ? edit.bytes : std::nullopt);
-        return edit;
-    };
 }
 
 /// The same as flush() for a text so large that its bytes are better made on a worker.
 void ValueEditor::commitAside()
 {
-    if (m_viewer.id == hexViewer)
+    if (m_viewers->chosen().id == hexViewer)
         return flush();
-    m_committing = onWorker(this, editReader(), [this](const TypedEdit &edit) {
+    m_committing = onWorker(this, m_viewers->viewer().editReader(), [this](const TypedEdit &edit) {
         if (m_held)
             commit(edit.bytes, edit.error);
     });
@@ -311,7 +295,7 @@ void ValueEditor::commit(const std::optional<QByteArray> &bytes, const std::opti
     m_commit.stop();
     m_held = false;
     m_document.edit(bytes, error);
-    updateSecretFinders();
+    m_masks->updateFinders();
     analyse();
     if (m_document.bytes().size() > ValueDocument::maxQuickSize) // typing has paused already
         m_problems->checkNow();
@@ -320,20 +304,17 @@ void ValueEditor::commit(const std::optional<QByteArray> &bytes, const std::opti
 
 void ValueEditor::setEditable(bool editable)
 {
-    m_editable = editable;
-    if (editable) { // for good: the user may go on typing while the value is saved or decoded
-        m_text->indentWithTab();
-        m_reader->indentWithTab();
-        captureTab(*m_hex);
-    }
-    m_text->setEditable(editable && !m_document.isLocked());
-    m_reader->setMayEdit(editable && !m_document.isLocked());
-    m_hex->setReadOnly(!editable || m_document.isLocked());
+    m_viewers->setEditable(editable);
+}
+
+bool ValueEditor::isEditable() const
+{
+    return m_viewers->isEditable();
 }
 
 void ValueEditor::focusViewer()
 {
-    shownWidget()->setFocus(Qt::OtherFocusReason);
+    m_viewers->currentWidget()->setFocus(Qt::OtherFocusReason);
 }
 
 /// Drops all that belongs to the former bytes of the document.
@@ -342,16 +323,16 @@ void ValueEditor::reload()
     m_commit.stop();
     m_held = false;
     m_committing.cancel();
-    m_filled.clear();
-    m_reader->cancel();
-    updateSecretFinders();
+    m_viewers->markAllStale();
+    m_viewers->reader()->cancel();
+    m_masks->updateFinders();
     m_analysis->forget();
     analyse();
 }
 
 void ValueEditor::find()
 {
-    if (showsImage())
+    if (m_viewers->showsImage())
         showIn(hexViewer); // an image has only bytes to search
     m_finder->open();
 }
@@ -364,7 +345,7 @@ void ValueEditor::findAndReplace()
 
 void ValueEditor::findNext(bool forward)
 {
-    if (showsImage())
+    if (m_viewers->showsImage())
         showIn(hexViewer);
     m_finder->step(forward);
 }
@@ -374,23 +355,18 @@ void ValueEditor::setMenuActions(const QList<QAction *> &actions)
     m_bar->setMenuActions(actions);
 }
 
-QWidget *ValueEditor::shownWidget() const
-{
-    return m_stack->currentWidget();
-}
-
 void ValueEditor::chooseViewer(const QByteArray &id)
 {
     showIn(id);
-    emit viewerChosen(m_viewer.buttonId());
+    emit viewerChosen(m_viewers->chosen().buttonId());
 }
 
 void ValueEditor::showIn(const QByteArray &id)
 {
     flush();
     m_awaitsEncoding = false;
-    m_viewer = viewerFor(id);
-    m_bar->setViewer(m_viewer);
+    m_viewers->choose(viewerFor(m_document, id));
+    m_bar->setViewer(m_viewers->chosen());
     showViewerWidget();
     updateNote();
     updateDetection();
@@ -400,61 +376,28 @@ void ValueEditor::showIn(const QByteArray &id)
 
 void ValueEditor::showViewerWidget()
 {
-    const bool isCovered = fillCover();
-    // The note of a credential is shown below the cover too.
-    if (!m_filled.contains(m_viewer.id) && (!isCovered || m_viewer.isRich()))
-        fill();
-    if (isCovered) {
-        m_stack->setCurrentWidget(m_cover);
-        m_finder->lookIn(m_cover);
-    } else if (m_viewer.id == hexViewer) {
-        m_stack->setCurrentWidget(m_hex);
-        m_finder->lookIn(m_hex);
-    } else {
-        m_stack->setCurrentWidget(showsImage() ? static_cast<QWidget *>(m_image) : shownText());
-        m_finder->lookIn(shownText());
-    }
-    if (showsImage())
+    const bool isCovered =
+        m_viewers->viewer().needsCover() && m_masks->fillCover(!m_analysis->encoding().isAutomatic());
+    if (m_viewers->chosen().decodes() && !m_viewers->isFilled(m_viewers->chosen().id))
+        m_document.unblock(); // the text that cannot be encoded is about to be replaced
+    m_viewers->showChosen(isCovered);
+    if (isCovered)
+        m_finder->lookIn(m_viewers->cover());
+    else
+        m_viewers->viewer().searchWith(*m_finder);
+    if (m_viewers->showsImage())
         m_findBar->hide();
-    m_inspector->setVisible(shownWidget() == m_hex);
-    setFirstFocus(*this, shownWidget());
-}
-
-CodeEditor *ValueEditor::shownText() const
-{
-    if (m_viewer.isRich())
-        return m_credential;
-    return m_viewer.decodes() ? m_reader : m_text;
-}
-
-void ValueEditor::fill()
-{
-    m_filled.insert(m_viewer.id);
-    if (m_viewer.decodes()) {
-        m_filled.remove(m_viewer.id == decodedViewer ? recodedViewer : decodedViewer); // they share a widget
-        m_document.unblock();
-        m_reader->decode(m_document.bytes(), readerEncoding(),
-                         m_expandsStrings ? NestedJson::Expanded : NestedJson::AsStrings);
-    } else if (m_viewer.isRich()) {
-        showsImage() ? m_image->decodeAndShow(m_document.bytes())
-                     : m_credential->showValue(m_document.bytes(), m_document.richContent());
-    } else if (m_viewer.id == hexViewer) {
-        const qsizetype cursor = m_hex->cursorOffset();
-        m_hex->setData(m_document.bytes());
-        m_hex->select(cursor, cursor);
-        m_inspector->refresh();
-    } else {
-        m_text->updateBytes(m_document.bytes());
-    }
+    m_viewers->inspector()->setVisible(m_viewers->currentWidget() == m_viewers->hex());
+    setFirstFocus(*this, m_viewers->currentWidget());
 }
 
 void ValueEditor::hold(qsizetype size)
 {
-    m_filled = {m_viewer.id};
-    if (!m_viewer.decodes())
+    m_viewers->markOthersStale();
+    if (!m_viewers->chosen().decodes())
         m_document.unblock();
-    if (m_viewer.decodes()) // the content of a small compressed value can be huge
-        size = std::max(size, m_reader->decoded().value.layers.last().size());
+    if (m_viewers->chosen().decodes()) // the content of a small compressed value can be huge
+        size = std::max(size, m_viewers->reader()->decoded().value.layers.last().size());
     m_document.unlock();
     m_awaitsEncoding = false;
     const bool first = !std::exchange(m_held, true);
@@ -466,6 +409,509 @@ void ValueEditor::hold(qsizetype size)
     else if (first)
         emit holding();
     m_finder->lookAgain();
+}
+
+void ValueEditor::connectFormats()
+{
+    connect(m_analysis, &ValueAnalysis::changed, this, [this] {
+        analysed();
+        const Encoding &shown = m_viewers->reader()->decoded().value.encoding;
+        if (!isBlocked() && !m_viewers->reader()->isModified() && shown != m_viewers->readerEncoding() &&
+            (m_viewers->reader()->isDecoding() ? encoding().format == "kubernetes" : !m_held))
+            refillReader();
+        if (m_awaitsEncoding)
+            showIn(suitableViewer(m_document));
+        else if (m_viewers->chosen().id == textViewer && m_document.isRecoded() && !m_held)
+            showIn(textViewer);
+        else if (encoding().isBare("binary"))
+            updateNote();
+        if (m_viewers->currentWidget() == m_viewers->cover() && m_masks->isUnchecked())
+            showViewerWidget(); // fillCover() has waited for the format
+    });
+    connect(m_bar, &ValueBar::formatsRequested, this, [this](QMenu *menu) {
+        fillFormatMenu(*menu, encoding(), chosenEncoding().isAutomatic(),
+                       [this](const Encoding &chosen) { chooseEncoding(chosen); });
+        offerTextLayout(*menu);
+        offerNestedJson(*menu);
+        emit formatsRequested(menu);
+    });
+    connect(m_note, &ValueNote::encodingChosen, this, [this](const Encoding &chosen) {
+        chooseEncoding(chosen);
+        focusViewer();
+    });
+    connect(m_note, &ValueNote::encryptionFileRequested, this, &ValueEditor::encryptionFileRequested);
+    connect(m_note, &ValueNote::unlockRequested, this, [this] {
+        m_document.unlock();
+        focusViewer();
+        analysed();
+        updateNote();
+    });
+}
+
+void ValueEditor::offerTextLayout(QMenu &menu)
+{
+    const CodeEditor *const text = textEditor();
+    if (!text || !text->canEditValue() || m_viewers->chosen().isRich() || m_viewers->isWhollyMasked())
+        return;
+    // The line endings of a formatted text say nothing about the stored value.
+    if (!showsFormatted() && text->lineCount() > 1) {
+        const bool isMixed = text->mixesLineEndings();
+        QMenu *const endings =
+            menu.addMenu(isMixed ? tr("Mixed Line Endings")
+                                 : tr("Line Endings: %1").arg(lineEndingName(text->lineEnding())));
+        for (const LineEnding ending : {LineEnding::Lf, LineEnding::CrLf, LineEnding::Cr}) {
+            addChoice(*endings, lineEndingName(ending), !isMixed && ending == text->lineEnding(),
+                      [this, ending] { convertLineEndings(ending); })
+                ->setEnabled(!text->isReadOnly());
+        }
+    }
+    const Indentation indentation = text->indentation();
+    menu.addAction(indentation.usesTabs ? tr("Indent: tabs") : tr("Spaces: %1").arg(indentation.width))
+        ->setEnabled(false);
+}
+
+void ValueEditor::offerNestedJson(QMenu &menu)
+{
+    const auto expandsStrings = [this] { return m_viewers->nestedJson() == NestedJson::Expanded; };
+    const bool mayHaveAny =
+        mayHaveNestedJson(m_document.bytes()) || mayHaveNestedJson(m_viewers->reader()->decoded().text);
+    if (isBlocked() || m_document.formattedEncoding().format != "json" || !(mayHaveAny || expandsStrings()))
+        return;
+    menu.addSeparator();
+    addChoice(menu, tr("Expand JSON in Strings"), expandsStrings() && showsFormatted(),
+              [this, expandsStrings] {
+                  flush();
+                  m_viewers->setNestedJson(expandsStrings() && showsFormatted() ? NestedJson::AsStrings
+                                                                                : NestedJson::Expanded);
+                  m_viewers->markStale({decodedViewer});
+                  showIn(decodedViewer);
+              });
+}
+
+void ValueEditor::setEncoding(const Encoding &encoding)
+{
+    if (m_masks->mode() != ValueMasks::Mode::Off &&
+        !masksAlike(encoding.secrets.get(), chosenEncoding().secrets.get())) {
+        flush();
+        Encoding masked = chosenEncoding();
+        masked.secrets = encoding.secrets;
+        m_document.chooseEncoding(masked);
+        m_masks->setRevealed(false);
+        updateMasks();
+    }
+    if (encoding == chosenEncoding()) {
+        const bool hasOtherChecks = chosenEncoding().ignoredChecks != encoding.ignoredChecks;
+        m_document.chooseEncoding(encoding);
+        if (hasOtherChecks)
+            m_problems->checkNow();
+        return;
+    }
+    flush();
+    // Keys that arrive or go disturb neither a value that is not encrypted, nor a text that has no bytes yet.
+    if (chosenEncoding().withKeysOf(encoding) == encoding &&
+        (!isEncrypted(m_document.bytes()) || isBlocked())) {
+        m_document.chooseEncoding(encoding);
+        return;
+    }
+    m_document.unblock();
+    m_document.chooseEncoding(encoding);
+    m_masks->updateFinders();
+    if (m_viewers->isFilled(textViewer))
+        m_viewers->text()->masks().reapplyMasks(); // the new format may have secrets
+    m_analysis->forget();
+    analyse();
+    m_viewers->markStale({decodedViewer, recodedViewer});
+    const bool isText = hasNoFormat(withCharset(encoding, Charset::Utf8)) ||
+                        isConfigSyntax(decoderOf(encoding.format).syntax);
+    showIn(encoding.format.isEmpty() || isText ? suitableViewer(m_document) : decodedViewer);
+    m_awaitsEncoding = m_analysis->encoding().isAutomatic();
+}
+
+void ValueEditor::offerEncryptionFile()
+{
+    m_note->setOffersEncryptionFile(true);
+}
+
+void ValueEditor::chooseEncoding(const Encoding &encoding)
+{
+    setEncoding(encoding.withKeysOf(chosenEncoding()));
+    emit encodingChosen(encoding);
+}
+
+void ValueEditor::setSaved(const QByteArray &value)
+{
+    if (m_document.setSaved(value))
+        analyse();
+}
+
+void ValueEditor::analyse()
+{
+    m_analysis->look(m_document.bytes(), m_document.saved(), chosenEncoding());
+    m_problems->checkSoon();
+    analysed();
+}
+
+void ValueEditor::analysed()
+{
+    m_document.setDetectedEncoding(m_analysis->encoding());
+    if (m_viewers->text()->isEditable() != (isEditable() && !m_document.isLocked()))
+        updateNote();
+    setEditable(isEditable());
+    updateDetection();
+    emit problemChanged();
+}
+
+void ValueEditor::refillReader()
+{
+    m_document.unblock();
+    m_viewers->markStale({decodedViewer, recodedViewer});
+    if (m_viewers->chosen().decodes())
+        showIn(m_viewers->chosen().id);
+}
+
+void ValueEditor::unblock()
+{
+    if (isBlocked())
+        refillReader();
+}
+
+std::optional<QByteArray> ValueEditor::blockedText() const
+{
+    return isBlocked() ? std::optional(m_viewers->reader()->bytes()) : std::nullopt;
+}
+
+void ValueEditor::resumeText(const QByteArray &text)
+{
+    m_document.unlock();
+    showIn(m_document.isRecoded() ? recodedViewer : decodedViewer);
+    const ValueText decoded = formattedText(m_document.bytes(), m_viewers->readerEncoding());
+    m_viewers->reader()->cancel();
+    m_viewers->reader()->present(decoded);
+    m_viewers->reader()->updateBytes(text);
+    m_viewers->markOthersStale();
+    const EncodedValue encoded = valueOfText(decoded, text);
+    commit(encoded.error ? std::nullopt : std::optional(encoded.bytes), encoded.error);
+}
+
+void ValueEditor::updateNote()
+{
+    m_objectNote->setText(m_viewers->chosen().id == decodedViewer
+                              ? ObjectText::remarks(m_viewers->reader()->decoded())
+                              : QString());
+    if (m_viewers->chosen().isRich())
+        return m_note->sayOfCredential(m_viewers->showsImage() ? CredentialText()
+                                                               : m_viewers->credential()->shown());
+    if (textEditor() && textEditor()->masks().hasUnrecognizedMask())
+        return m_note->sayUnrecognizedMask();
+    m_note->update(m_viewers->chosen(), isEditable() && m_document.isLocked(),
+                   {encoding(), {m_document.bytes()}}, chosenEncoding());
+}
+
+void ValueEditor::updateDetection()
+{
+    const FormatLabels labels =
+        FormatLabels::of(m_document, m_problems->result().syntax, m_viewers->chosen());
+    m_bar->setEncoding(labels.encoding, labels.offersFormatted ? labels.formatted : QString());
+    m_viewers->reader()->setAccessibleName(m_viewers->chosen().id == recodedViewer
+                                               ? m_viewers->text()->accessibleName()
+                                               : tr("Value as formatted %1").arg(labels.formatted));
+    if (m_viewers->chosen().decodes() && m_viewers->reader()->isDecoding())
+        m_bar->setRemark(tr("formatting…"));
+    else if (m_viewers->chosen().id != hexViewer && m_viewers->chosenText()->isLoading())
+        m_bar->setRemark(tr("loading %1 %").arg(m_viewers->chosenText()->loadedPercent()));
+    else if (m_document.bytes().startsWith("\xef\xbb\xbf")) // it is invisible, and many parsers reject it
+        m_bar->setRemark(tr("Begins with a byte order mark"));
+    else
+        m_bar->setRemark(m_viewers->reader()->decoded().subject);
+    m_viewers->updateSyntax(m_problems->result().syntax);
+    emit statusChanged();
+}
+
+void ValueEditor::connectMasks()
+{
+    connect(m_masks, &ValueMasks::checked, this, [this] {
+        showViewerWidget();
+        emit statusChanged();
+    });
+    for (const CodeEditor *const text :
+         std::initializer_list<CodeEditor *>{m_viewers->text(), m_viewers->reader(), m_viewers->cover()}) {
+        connect(&text->masks(), &EditorMasks::showAllRequested, this, &ValueEditor::setShowsSecrets);
+        connect(&text->masks(), &EditorMasks::hasUnrecognizedMaskChanged, this, &ValueEditor::updateNote);
+        connect(&text->masks(), &EditorMasks::replacementPasted, this, &ValueEditor::replaceMaskedValue);
+        connect(&text->masks(), &EditorMasks::changed, this, [this] {
+            m_finder->lookAgain();
+            m_problemDisplay.update();
+        });
+    }
+    connect(m_viewers->cover(), &CodeEditor::commandRefused, this, &ValueEditor::showRefusal);
+    connect(m_viewers->cover(), &CodeEditor::pasteRefused, m_note, &ValueNote::sayPasteRefused);
+    connect(m_note, &ValueNote::showSecretRequested, this, [this] {
+        setShowsSecrets(true);
+        focusViewer();
+    });
+}
+
+void ValueEditor::maskSecrets()
+{
+    m_masks->enable();
+}
+
+void ValueEditor::setShowsSecrets(bool shows)
+{
+    flush();
+    const bool wasShowing = m_masks->mode() == ValueMasks::Mode::Revealed;
+    m_masks->setRevealed(shows);
+    // Secrets are masked again. Clear the hex view, which cannot mask them: a screen reader can read it even
+    // when it is hidden.
+    if (wasShowing && !shows) {
+        m_viewers->hex()->setData({});
+        m_viewers->markStale({hexViewer});
+    }
+    if (shows || wasShowing || m_masks->mayShowSecrets())
+        updateMasks();
+}
+
+void ValueEditor::maskTypedSecrets()
+{
+    if (m_masks->mode() != ValueMasks::Mode::Revealed)
+        setShowsSecrets(false);
+}
+
+void ValueEditor::updateMasks()
+{
+    m_masks->reapply();
+    showViewerWidget();
+    updateNote();
+    emit statusChanged();
+}
+
+void ValueEditor::replaceMaskedValue(const QByteArray &text)
+{
+    if (text.isEmpty() || !m_viewers->canPasteOverMask())
+        return;
+    const EncodedValue value = m_viewers->chosen().decodes()
+                                   ? valueOfText(m_viewers->reader()->decoded(), text)
+                                   : EncodedValue{text};
+    if (value.error)
+        return showRefusal(tr("Nothing was pasted: the text does not fit this value's format. To edit the "
+                              "value, choose Show Secret."));
+    m_document.keepMasks({text, {{0, text.size()}}}, TextSyntax::Plain,
+                         m_viewers->chosen().decodes() ? std::optional(value.bytes) : std::nullopt);
+    replaceValue(value.bytes);
+    showHint(*m_viewers->currentWidget(), tr("The pasted text has replaced the value."));
+}
+
+void ValueEditor::explainRefusedEdit(RefusedEditEvent &event)
+{
+    if (!isEditable())
+        return;
+    if (m_viewers->isWhollyMasked()) {
+        event.answer.clear();
+        return m_note->sayMasked();
+    }
+    updateNote(); // reopen the note that says why editing is refused, in case the user has closed it
+    if (m_document.isLocked())
+        event.answer = tr("To edit this object, choose Edit Anyway below.");
+    else if (m_viewers->chosen().isRich() || m_viewers->chosen().id == decodedViewer)
+        event.answer = tr("This view is read-only. Edit the value in Text or Hex.");
+}
+
+void ValueEditor::connectProblems()
+{
+    connect(m_problems, &ValueProblems::changed, this, [this] {
+        m_document.setValidationResult(m_problems->result());
+        updateDetection();
+        emit problemChanged();
+    });
+    connect(this, &ValueEditor::problemChanged, this, [this] { m_problemDisplay.update(); });
+    connect(m_problemList, &ProblemList::activated, this, &ValueEditor::goTo);
+    connect(m_problemList, &ProblemList::fixRequested, this, [this](const Problem &problem) {
+        flush();
+        focusViewer();
+        m_problemDisplay.applyFix(problem);
+    });
+    connect(m_viewers->reader(), &CodeEditor::loaded, m_problems, &ValueProblems::checkSoon);
+    connect(m_viewers->text(), &CodeEditor::loaded, this, [this] { m_problemDisplay.update(); });
+}
+
+void ValueEditor::setKeySpace(KeySpace &keys)
+{
+    m_problems->setKeySpace(keys);
+    m_problemList->enableIgnoreMenu(keys.preferences(), keys.index().separator());
+}
+
+void ValueEditor::setNewKey(const Encoding &ofRule)
+{
+    m_document.setNewKey(ofRule);
+    m_problems->checkSoon();
+}
+
+QString ValueEditor::problem() const
+{
+    return isBlocked() ? DecodingText::notEncoded(*m_document.blockingError()) : QString();
+}
+
+void ValueEditor::goToProblem()
+{
+    if (const std::optional<Problem> next = m_problemDisplay.nextProblem())
+        goTo(*next);
+}
+
+void ValueEditor::goTo(const Problem &problem)
+{
+    if (problem.line > 0) {
+        if (!isBlocked() && !m_problemDisplay.showsCheckedText())
+            showIn(encoding().wrappers.isEmpty() ? textViewer : decodedViewer);
+        m_viewers->chosenText()->goTo(problem.line, problem.column);
+    } else if (!isBlocked() && encoding().wrappers.isEmpty() && problem.kind == Problem::Kind::Syntax) {
+        showIn(hexViewer);
+        m_viewers->hex()->select(problem.error.offset, problem.error.offset);
+    }
+    focusViewer();
+}
+
+CodeEditor *ValueEditor::textEditor() const
+{
+    return m_viewers->textOnScreen();
+}
+
+bool ValueEditor::showsFormatted() const
+{
+    return m_viewers->chosen().id == decodedViewer;
+}
+
+QString ValueEditor::whyUnavailable(EditorCommand command) const
+{
+    if (changesOptions(command))
+        return {};
+    if (command == EditorCommand::GoToError)
+        return m_document.problems().isEmpty() ? tr("No problems were found in this value.") : QString();
+    if (!textEditor())
+        return tr("The value is not shown as text.");
+    if (editsText(command) && isEditable() && m_viewers->isWhollyMasked())
+        return tr("Show the secret first.");
+    return editsText(command) && textEditor()->isReadOnly() ? tr("This text is read-only.") : QString();
+}
+
+void ValueEditor::run(EditorCommand command)
+{
+    flush();
+    if (!m_problems->isCurrent())
+        m_problems->checkNow();
+    if (const QString reason = whyUnavailable(command); !reason.isEmpty())
+        return showRefusal(reason);
+    if (command == EditorCommand::GoToLine)
+        return askForLine();
+    focusViewer();
+    if (command == EditorCommand::GoToError)
+        goToProblem();
+    else if (command == EditorCommand::FormatJson || command == EditorCommand::MinifyJson)
+        rewriteJson(command);
+    else
+        m_viewers->chosenText()->run(command);
+}
+
+/// Shows why a command cannot run. The message stays until the next edit.
+void ValueEditor::showRefusal(const QString &reason)
+{
+    m_noteBar->showMessage(Severity::Note, reason);
+    connect(this, &ValueEditor::edited, this, &ValueEditor::updateNote, Qt::SingleShotConnection);
+}
+
+void ValueEditor::askForLine()
+{
+    if (!m_lineBar) {
+        m_lineBar = new GoToLineBar(this);
+        static_cast<QBoxLayout *>(layout())->insertWidget(1, m_lineBar);
+        connect(m_lineBar, &GoToLineBar::chosen, this, [this](int line, int column) {
+            CodeEditor *const text = m_viewers->chosenText();
+            text->goTo(text->isLoading() ? line : std::min(line, text->lineCount()), column);
+        });
+        connect(m_lineBar, &GoToLineBar::closeRequested, this, [this] {
+            focusViewer();
+            m_lineBar->hide();
+        });
+    }
+    m_lineBar->open(m_viewers->chosenText()->lineCount());
+}
+
+void ValueEditor::convertLineEndings(LineEnding ending)
+{
+    flush();
+    CodeEditor *const text = textEditor();
+    if (!text || text->isReadOnly())
+        return;
+    const QByteArray converted = toBytes(toTextForm(text->bytes()).text, ending);
+    if (converted == text->bytes())
+        return;
+    if (text == m_viewers->text() && converted.size() > maxRewrittenAtOnce)
+        replaceValue(converted);
+    else
+        text->rewrite(converted);
+}
+
+/// Formats or minifies the JSON in the document. Changing only the formatted view's text would not be saved.
+void ValueEditor::rewriteJson(EditorCommand command)
+{
+    if (isBlocked())
+        return goToProblem();
+    const auto work =
+        [value = m_document.bytes(), used = m_document.expectedEncoding().withKeysOf(chosenEncoding()),
+         style = command == EditorCommand::FormatJson ? JsonLayout::Indented : JsonLayout::Minified,
+         indent = m_viewers->chosenText()->indentation().unit().toUtf8()] {
+            return formatJson(value, used, style, indent);
+        };
+    if (m_document.bytes().size() <= maxRewrittenAtOnce && m_document.expectedEncoding().wrappers.isEmpty())
+        return takeRewrittenJson(work());
+    m_bar->setRemark(tr("formatting…"));
+    // Typing or opening another value cancels m_committing, so a late result cannot overwrite either.
+    m_committing = onWorker(this, work, [this](const EncodedValue &json) { takeRewrittenJson(json); });
+}
+
+void ValueEditor::takeRewrittenJson(const EncodedValue &json)
+{
+    updateDetection();
+    if (json.error)
+        return m_document.problems().value(0).error.line > 0
+                   ? goToProblem()
+                   : showRefusal(DecodingText::notDecoded(*json.error));
+    // Do not change a hidden editor: the user may be confirming a diff of its current value.
+    if (json.bytes == m_document.bytes() || !isEditable() || !isVisible())
+        return;
+    const bool isStoredAsText = m_document.isRecoded() || detectValue(json.bytes).format == ValueFormat::Json;
+    if (m_viewers->chosen().id == textViewer &&
+        std::max(m_document.bytes().size(), json.bytes.size()) <= maxRewrittenAtOnce)
+        return m_viewers->text()->rewrite(json.bytes);
+    replaceValue(json.bytes);
+    if (isStoredAsText && m_viewers->chosen().id == decodedViewer)
+        chooseViewer(textViewer);
+}
+
+void ValueEditor::connectInput()
+{
+    connect(m_input, &ValueInput::commandRequested, this, &ValueEditor::run);
+    connect(m_input, &ValueInput::undoRequested, this, &ValueEditor::undoReplacement);
+    connect(m_input, &ValueInput::redoRequested, this, &ValueEditor::redoReplacement);
+    connect(m_input, &ValueInput::findRequested, this, &ValueEditor::find);
+    connect(m_input, &ValueInput::findNextRequested, this, &ValueEditor::findNext);
+    connect(m_input, &ValueInput::replaceRequested, this, &ValueEditor::findAndReplace);
+    connect(m_input, &ValueInput::fileDropped, this, &ValueEditor::fileDropped);
+    connect(m_input, &ValueInput::editRefused, this,
+            [this](RefusedEditEvent *event) { explainRefusedEdit(*event); });
+}
+
+/// Keys come from the buttons around the viewer, which leave them to their parents.
+bool ValueEditor::event(QEvent *event)
+{
+    if ((event->type() == QEvent::Show || event->type() == QEvent::Hide) && !event->spontaneous()) {
+        for (QWidget *const part : std::as_const(m_lent)) {
+            if (part)
+                part->setVisible(event->type() == QEvent::Show);
+        }
+        emit statusChanged();
+    }
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    return (isKey && m_input->handleKey(*static_cast<QKeyEvent *>(event))) || QWidget::event(event);
 }
 
 } // namespace etcdscope

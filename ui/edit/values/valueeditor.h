@@ -4,34 +4,26 @@
 #include "core/base/async/call.h"
 #include "core/edit/writes/valuedocument.h"
 #include "core/values/content/textconversion.h"
+#include "ui/edit/values/problemdisplay.h"
 #include "ui/edit/values/viewers/valueviewer.h"
 #include "ui/widgets/editor/editorcommand.h"
 
 #include <QByteArray>
 #include <QPointer>
-#include <QSet>
 #include <QTimer>
 #include <QWidget>
 
-#include <functional>
 #include <optional>
 
 class QAction;
 class QBoxLayout;
-class QDropEvent;
-class QKeyEvent;
 class QMenu;
-class QStackedWidget;
 
 namespace etcdscope {
 
 class CodeEditor;
-class CredentialView;
 class FindBar;
 class GoToLineBar;
-class HexInspector;
-class HexView;
-class ImageView;
 class MessageBar;
 class NoteLine;
 class KeySpace;
@@ -40,15 +32,19 @@ class RefusedEditEvent;
 class ValueAnalysis;
 class ValueBar;
 class ValueFinder;
+class ValueInput;
+class ValueMasks;
 class ValueNote;
 class ValueProblems;
-class ValueReader;
+class ViewerStack;
 struct EncodedValue;
-struct TypedEdit;
 
 /// Shows a ValueDocument in one of valueViewers(). The text and the hex viewer edit its bytes. The third
 /// edits its decoded text, or shows an image, a certificate or a JWT. Changing the viewer or the encoding
 /// never changes a byte.
+///
+/// The editor carries edits between the document and its parts: ViewerStack has the viewers, ValueMasks
+/// decides about secrets, ProblemDisplay shows problems, and ValueInput reads the keys.
 class ValueEditor final : public QWidget
 {
     Q_OBJECT
@@ -123,14 +119,14 @@ public:
     void maskTypedSecrets();
 
     void setEditable(bool editable);
-    [[nodiscard]] bool isEditable() const { return m_editable; }
+    [[nodiscard]] bool isEditable() const;
     /// Shows the value in the viewer with this id, which the user asked for: viewerChosen() follows.
     void chooseViewer(const QByteArray &id);
 
     /// The text on screen; null for hex and for an image.
     [[nodiscard]] CodeEditor *textEditor() const;
     /// Whether the text on screen is laid out anew, and so has other lines than the value.
-    [[nodiscard]] bool showsFormatted() const { return m_viewer.id == decodedViewer; }
+    [[nodiscard]] bool showsFormatted() const;
     /// Runs the command, or shows whyUnavailable().
     void run(EditorCommand command);
     /// Empty if the command can run.
@@ -183,18 +179,11 @@ signals:
 
 protected:
     bool event(QEvent *event) override;
-    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void connectViewers();
-    [[nodiscard]] QByteArray suitableViewer() const;
-    [[nodiscard]] QWidget *shownWidget() const;
     void showIn(const QByteArray &id);
     void showViewerWidget();
-    [[nodiscard]] ValueViewer viewerFor(const QByteArray &id) const;
-    [[nodiscard]] bool showsImage() const;
-    void fill();
-    [[nodiscard]] CodeEditor *shownText() const;
     void connectFormats();
     void offerNestedJson(QMenu &menu);
     void offerTextLayout(QMenu &menu);
@@ -203,52 +192,31 @@ private:
     void analysed();
     void refillReader();
     void chooseEncoding(const Encoding &encoding);
-    [[nodiscard]] Encoding readerEncoding() const;
     void hold(qsizetype size);
     void commit(const std::optional<QByteArray> &bytes, const std::optional<DecodingError> &error = {});
     void commitAside();
-    [[nodiscard]] bool handleKey(QKeyEvent &event);
-    [[nodiscard]] bool handleUndo(const QKeyEvent &event);
-    [[nodiscard]] bool handleDrag(QDropEvent &event);
     void present(const QByteArray &value);
     void reload();
     void keepRedoOfViewer();
     void updateNote();
     void updateDetection();
-    void updateText();
     void showRefusal(const QString &reason);
     void askForLine();
     void rewriteJson(EditorCommand command);
     void takeRewrittenJson(const EncodedValue &json);
     void connectProblems();
-    [[nodiscard]] Validation validation() const;
-    [[nodiscard]] bool showsCheckedText() const;
-    void showProblems();
     void goTo(const Problem &problem);
-    void applyFix(const Problem &problem);
+    void connectInput();
     void connectMasks();
-    void updateSecretFinders();
     void updateMasks();
-    [[nodiscard]] std::function<TypedEdit()> editReader() const;
-    [[nodiscard]] bool fillCover();
-    [[nodiscard]] bool isWhollyMasked() const;
-    [[nodiscard]] bool canPasteOverMask() const;
     void replaceMaskedValue(const QByteArray &text);
     void explainRefusedEdit(RefusedEditEvent &event);
 
     ValueDocument m_document;
-    ValueViewer m_viewer;
-    QSet<QByteArray> m_filled; // ids of the viewers whose widget shows the document
-    bool m_editable = true;
     QTimer m_commit;               // gathers keystrokes in a large value
     bool m_held = false;           // an edit that edited() was not emitted for
     Call<void> m_committing;       // makes the bytes of a large text
     bool m_awaitsEncoding = false; // the viewer was picked without knowing it
-    bool m_expandsStrings = false; // the formatted view lays out the JSON in strings
-    bool m_masksSecrets = false;
-    bool m_showsSecrets = false;
-    std::optional<bool> m_hasSecret; // for fillCover()
-    Call<void> m_findingSecrets;
     ValueAnalysis *m_analysis;
 
     ValueBar *m_bar;
@@ -257,17 +225,13 @@ private:
     NoteLine *m_objectNote;
     FindBar *m_findBar;
     ValueFinder *m_finder;
-    QStackedWidget *m_stack;
-    CodeEditor *m_text;
-    ValueReader *m_reader;
-    CredentialView *m_credential;
-    ImageView *m_image;
-    HexView *m_hex;
-    CodeEditor *m_cover;
-    HexInspector *m_inspector;
+    ViewerStack *m_viewers;
+    ValueInput *m_input;
+    ValueMasks *m_masks;
     ValueNote *m_note;
     ValueProblems *m_problems;
     ProblemList *m_problemList;
+    ProblemDisplay m_problemDisplay;
     GoToLineBar *m_lineBar = nullptr; // made when it is needed
 };
 
