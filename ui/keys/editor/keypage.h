@@ -26,6 +26,7 @@ class OpenTabs;
 class SaveSheet;
 class ValueFiles;
 class WriteTarget;
+struct Entry;
 struct WriteOutcome;
 
 /// Shows the open key: its facts, its value in an editor, and the outcome of edits and saves. OpenKey has all
