@@ -3186,6 +3186,16 @@ Hilfe: &apos;%1 --help&apos;
     </message>
 </context>
 <context>
+    <name>EditorPainter</name>
+    <message numerus="yes">
+        <source>%Ln line(s)</source>
+        <translation>
+            <numerusform>%Ln Zeile</numerusform>
+            <numerusform>%Ln Zeilen</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>EffectText</name>
     <message>
         <source>%1 (encrypted with %2)</source>
@@ -6332,6 +6342,29 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <source>%1 %2</source>
         <comment>date and time with the zone, and the zone&apos;s name</comment>
         <translation>%1 %2</translation>
+    </message>
+</context>
+<context>
+    <name>FormatLabels</name>
+    <message>
+        <source>Content</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>Bild</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>Zertifikat</translation>
+    </message>
+    <message>
+        <source>Read as %1</source>
+        <translation>Gelesen als %1</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
     </message>
 </context>
 <context>
@@ -19238,14 +19271,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die v2-API kann das nicht.</translation>
     </message>
     <message>
-        <source>Without a leader, the members cannot be changed.</source>
-        <translation>Ohne Leader lassen sich die Member nicht ändern.</translation>
-    </message>
-    <message>
-        <source>Only a learner can be promoted.</source>
-        <translation>Nur ein Learner lässt sich hochstufen.</translation>
-    </message>
-    <message>
         <source>All members are shown.</source>
         <translation>Alle Member werden angezeigt.</translation>
     </message>
@@ -19254,28 +19279,12 @@ Nicht verfügbar: %2</translation>
         <translation>Die Hashes werden gerade verglichen.</translation>
     </message>
     <message>
-        <source>The hashes of whole databases can differ in a healthy cluster.</source>
-        <translation>Die Hashes ganzer Datenbanken können auch in einem gesunden Cluster abweichen.</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>, </translation>
-    </message>
-    <message>
-        <source>Sign In There</source>
-        <translation>Dort anmelden</translation>
-    </message>
-    <message>
         <source>Export Charts</source>
         <translation>Diagramme exportieren</translation>
     </message>
     <message>
         <source>Exported to %1</source>
         <translation>Exportiert nach %1</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. %1</source>
-        <translation>Nichts wurde geändert. %1</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -19296,14 +19305,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>R&amp;eplace Member…</source>
         <translation>Member e&amp;rsetzen…</translation>
-    </message>
-    <message>
-        <source>This needs etcd 3.4 or newer.</source>
-        <translation>Dafür ist etcd 3.4 oder neuer nötig.</translation>
-    </message>
-    <message>
-        <source>Remove the learner, and add a new one.</source>
-        <translation>Entfernen Sie den Learner und fügen Sie einen neuen hinzu.</translation>
     </message>
     <message>
         <source>Comparing hashes…</source>
@@ -19334,10 +19335,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Member-Liste ist nicht verfügbar.</translation>
     </message>
     <message>
-        <source>All endpoints of this tab are unreachable.</source>
-        <translation>Kein Endpunkt dieses Tabs ist erreichbar.</translation>
-    </message>
-    <message>
         <source>There is no other voting member.</source>
         <translation>Es gibt keinen anderen Voter.</translation>
     </message>
@@ -19350,36 +19347,12 @@ Nicht verfügbar: %2</translation>
         <translation>Geben Sie eine Metrik-URL wie http://10.0.0.3:2381 ein, ohne Benutzer und Query.</translation>
     </message>
     <message>
-        <source>Not every member returned its hash. %1</source>
-        <translation>Nicht jeder Member hat seinen Hash gemeldet. %1</translation>
-    </message>
-    <message>
-        <source>Comparing hashes requires signing in to %1, which this connection does not include.</source>
-        <translation>Der Hash-Vergleich erfordert eine Anmeldung bei %1, was nicht zu dieser Verbindung gehört.</translation>
-    </message>
-    <message>
-        <source>Leadership transferred</source>
-        <translation>Leader gewechselt</translation>
-    </message>
-    <message>
-        <source>Membership updated</source>
-        <translation>Member-Liste geändert</translation>
-    </message>
-    <message>
-        <source>Outcome unknown: the member list does not show the change, but it may have been applied or may still be. %1</source>
-        <translation>Ergebnis unbekannt: Die Member-Liste zeigt die Änderung nicht, sie kann aber erfolgt sein oder noch erfolgen. %1</translation>
-    </message>
-    <message>
         <source>Commands copied</source>
         <translation>Befehle kopiert</translation>
     </message>
     <message>
         <source>Link copied</source>
         <translation>Link kopiert</translation>
-    </message>
-    <message>
-        <source>To protect quorum, etcd requires the voting members to be connected for five seconds first.</source>
-        <translation>Zum Schutz des Quorums verlangt etcd, dass die stimmberechtigten Member seit fünf Sekunden verbunden sind.</translation>
     </message>
     <message>
         <source>Copied %1</source>
@@ -19406,10 +19379,6 @@ Nicht verfügbar: %2</translation>
         <translation>Member &amp;hinzufügen…</translation>
     </message>
     <message>
-        <source>Waiting for the members to answer.</source>
-        <translation>Die Antworten der Member stehen noch aus.</translation>
-    </message>
-    <message>
         <source>Show Tr&amp;affic</source>
         <translation>Tr&amp;affic anzeigen</translation>
     </message>
@@ -19423,13 +19392,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Value</source>
         <translation>Wert</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln line(s)</source>
-        <translation>
-            <numerusform>%Ln Zeile</numerusform>
-            <numerusform>%Ln Zeilen</numerusform>
-        </translation>
     </message>
     <message>
         <source>Ctrl+F searches.</source>
@@ -20326,20 +20288,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>The endpoints of %1 could not be found. %2</source>
-        <comment>a connection, why</comment>
-        <translation>Die Endpunkte von %1 wurden nicht gefunden. %2</translation>
-    </message>
-    <message>
-        <source>Nothing was sent because the cluster may use TLS. If it does not, set “Encrypted” to “Never (http)” in the connection.</source>
-        <translation>Nichts wurde gesendet, da der Cluster TLS nutzen könnte. Falls nicht, setzen Sie in der Verbindung „Verschlüsselt“ auf „Nie (http)“.</translation>
-    </message>
-    <message>
-        <source>%1 cannot be opened. %2</source>
-        <comment>a connection, why</comment>
-        <translation>%1 lässt sich nicht öffnen. %2</translation>
-    </message>
-    <message>
         <source>Some passwords of %1 could not be moved. They are still saved in the old place.</source>
         <comment>a connection</comment>
         <translation>Einige Passwörter von %1 ließen sich nicht verschieben. Sie sind noch am alten Ort gespeichert.</translation>
@@ -20677,11 +20625,50 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::CopyPage</name>
+    <name>etcdscope::CopyOptions</name>
     <message>
         <source>Empty &amp;directories become keys</source>
         <translation>&amp;Leere Verzeichnisse werden Schlüssel</translation>
     </message>
+    <message>
+        <source>Skip</source>
+        <translation>Überspringen</translation>
+    </message>
+    <message>
+        <source>Overwrite, skip conflicts</source>
+        <translation>Überschreiben, außer Konflikte</translation>
+    </message>
+    <message>
+        <source>Overwrite always</source>
+        <translation>Immer überschreiben</translation>
+    </message>
+    <message>
+        <source>A conflict is a key that was modified after the preview or, within one cluster, after the source revision.</source>
+        <translation>Ein Konflikt ist ein Schlüssel, der nach der Vorschau geändert wurde, innerhalb eines Clusters auch nach der Revision der Quelle.</translation>
+    </message>
+    <message>
+        <source>Keep TTL</source>
+        <translation>TTL behalten</translation>
+    </message>
+    <message>
+        <source>Copy without a TTL</source>
+        <translation>Ohne TTL kopieren</translation>
+    </message>
+    <message>
+        <source>The v3 API has no directories. Such a key ends with “/” and has an empty value.</source>
+        <translation>Die v3-API hat keine Verzeichnisse. Ein solcher Schlüssel endet auf „/“ und hat einen leeren Wert.</translation>
+    </message>
+    <message>
+        <source>Ex&amp;isting keys</source>
+        <translation>Vo&amp;rhandene Schlüssel</translation>
+    </message>
+    <message>
+        <source>Expirin&amp;g keys</source>
+        <translation>Schlüssel &amp;mit TTL</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::CopyPage</name>
     <message>
         <source>Preview</source>
         <translation>Vorschau</translation>
@@ -20699,22 +20686,6 @@ Nicht verfügbar: %2</translation>
         <translation>Neues Präfi&amp;x</translation>
     </message>
     <message>
-        <source>Overwrite always</source>
-        <translation>Immer überschreiben</translation>
-    </message>
-    <message>
-        <source>The v3 API has no directories. Such a key ends with “/” and has an empty value.</source>
-        <translation>Die v3-API hat keine Verzeichnisse. Ein solcher Schlüssel endet auf „/“ und hat einen leeren Wert.</translation>
-    </message>
-    <message>
-        <source>Ex&amp;isting keys</source>
-        <translation>Vo&amp;rhandene Schlüssel</translation>
-    </message>
-    <message>
-        <source>Expirin&amp;g keys</source>
-        <translation>Schlüssel &amp;mit TTL</translation>
-    </message>
-    <message>
         <source>Enter another prefix, or an older revision.</source>
         <translation>Geben Sie ein anderes Präfix oder eine ältere Revision ein.</translation>
     </message>
@@ -20723,80 +20694,16 @@ Nicht verfügbar: %2</translation>
         <translation>Höchstens %1 und %2 lassen sich vormerken.</translation>
     </message>
     <message>
-        <source>No keys</source>
-        <translation>Keine Schlüssel</translation>
-    </message>
-    <message>
-        <source>The source has no key with this prefix.</source>
-        <translation>Die Quelle hat keinen Schlüssel mit diesem Präfix.</translation>
-    </message>
-    <message>
-        <source>No differences</source>
-        <translation>Keine Unterschiede</translation>
-    </message>
-    <message>
-        <source>The destination has every key of the source, with the same value.</source>
-        <translation>Das Ziel hat jeden Schlüssel der Quelle mit demselben Wert.</translation>
-    </message>
-    <message>
         <source>Open %1 in another tab first.</source>
         <translation>Öffnen Sie zuerst %1 in einem weiteren Tab.</translation>
-    </message>
-    <message>
-        <source>It is unknown whether %1 more were written.</source>
-        <translation>Ob darüber hinaus %1 geschrieben wurden, ist unbekannt.</translation>
-    </message>
-    <message>
-        <source>Undo…</source>
-        <translation>Rückgängig…</translation>
-    </message>
-    <message>
-        <source>Resume</source>
-        <translation>Fortsetzen</translation>
     </message>
     <message>
         <source>Copying: %1</source>
         <translation>Kopie läuft: %1</translation>
     </message>
     <message>
-        <source>Copy without a TTL</source>
-        <translation>Ohne TTL kopieren</translation>
-    </message>
-    <message>
         <source>The new prefix must not begin with the prefix of the source.</source>
         <translation>Das neue Präfix darf nicht mit dem Präfix der Quelle beginnen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln key(s) within %1?</source>
-        <translation>
-            <numerusform>%Ln Schlüssel innerhalb von %1 kopieren?</numerusform>
-            <numerusform>%Ln Schlüssel innerhalb von %1 kopieren?</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln key(s) from v3 to v2 in %1?</source>
-        <translation>
-            <numerusform>%Ln Schlüssel in %1 von v3 nach v2 kopieren?</numerusform>
-            <numerusform>%Ln Schlüssel in %1 von v3 nach v2 kopieren?</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln key(s) from v2 to v3 in %1?</source>
-        <translation>
-            <numerusform>%Ln Schlüssel in %1 von v2 nach v3 kopieren?</numerusform>
-            <numerusform>%Ln Schlüssel in %1 von v2 nach v3 kopieren?</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln key(s) from %1 to %2?</source>
-        <translation>
-            <numerusform>%Ln Schlüssel von %1 nach %2 kopieren?</numerusform>
-            <numerusform>%Ln Schlüssel von %1 nach %2 kopieren?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This overwrites more than %1.</source>
-        <translation>Das überschreibt mehr als %1.</translation>
     </message>
     <message>
         <source>Copy</source>
@@ -20807,80 +20714,12 @@ Nicht verfügbar: %2</translation>
         <translation>Als %1 lesen</translation>
     </message>
     <message>
-        <source>The source is empty.</source>
-        <translation>Die Quelle ist leer.</translation>
-    </message>
-    <message>
-        <source>No new keys</source>
-        <translation>Keine neuen Schlüssel</translation>
-    </message>
-    <message>
-        <source>No key matches the query.</source>
-        <translation>Kein Schlüssel passt zur Abfrage.</translation>
-    </message>
-    <message>
-        <source>Nothing to copy</source>
-        <translation>Nichts zu kopieren</translation>
-    </message>
-    <message>
-        <source>The other keys are the same on both sides.</source>
-        <translation>Die übrigen Schlüssel sind auf beiden Seiten gleich.</translation>
-    </message>
-    <message>
-        <source>No key of this cluster matches the query.</source>
-        <translation>Kein Schlüssel dieses Clusters passt zur Abfrage.</translation>
-    </message>
-    <message>
-        <source>No key of the snapshot matches the query.</source>
-        <translation>Kein Schlüssel des Snapshots passt zur Abfrage.</translation>
-    </message>
-    <message>
-        <source>The keys that match in this cluster are the same in the snapshot.</source>
-        <translation>Die Treffer in diesem Cluster sind im Snapshot gleich.</translation>
-    </message>
-    <message>
-        <source>The keys that match in the source are the same in the destination.</source>
-        <translation>Die Treffer der Quelle sind im Ziel gleich.</translation>
-    </message>
-    <message>
-        <source>The selected keys are the same on both sides.</source>
-        <translation>Die ausgewählten Schlüssel sind auf beiden Seiten gleich.</translation>
-    </message>
-    <message>
-        <source>Only the keys that match this query in %1 are copied: %2.</source>
-        <translation>Kopiert werden nur die Treffer dieser Abfrage in %1: %2.</translation>
-    </message>
-    <message>
         <source>Afterwards you are asked to delete the copied keys from %1.</source>
         <translation>Danach werden Sie gefragt, ob die kopierten Schlüssel aus %1 gelöscht werden sollen.</translation>
     </message>
     <message>
-        <source>The keys were copied. The originals remain, because their tab was closed.</source>
-        <translation>Die Schlüssel wurden kopiert. Die Originale bleiben, weil ihr Tab geschlossen wurde.</translation>
-    </message>
-    <message>
-        <source>Delete Originals…</source>
-        <translation>Originale löschen…</translation>
-    </message>
-    <message>
         <source>Copy Anyway</source>
         <translation>Trotzdem kopieren</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>Überspringen</translation>
-    </message>
-    <message>
-        <source>Overwrite, skip conflicts</source>
-        <translation>Überschreiben, außer Konflikte</translation>
-    </message>
-    <message>
-        <source>A conflict is a key that was modified after the preview or, within one cluster, after the source revision.</source>
-        <translation>Ein Konflikt ist ein Schlüssel, der nach der Vorschau geändert wurde, innerhalb eines Clusters auch nach der Revision der Quelle.</translation>
-    </message>
-    <message>
-        <source>Keep TTL</source>
-        <translation>TTL behalten</translation>
     </message>
     <message>
         <source>Use as Header</source>
@@ -20893,10 +20732,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Snapshots are read-only. Restore keys from the cluster&apos;s tab.</source>
         <translation>Snapshots sind schreibgeschützt. Stellen Sie Schlüssel im Tab des Clusters wieder her.</translation>
-    </message>
-    <message>
-        <source>Values are read at revision %1.</source>
-        <translation>Die Werte werden bei Revision %1 gelesen.</translation>
     </message>
     <message>
         <source>Open the snapshot to restore these keys from.</source>
@@ -20913,14 +20748,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Query This Cluster</source>
         <translation>Diesen Cluster abfragen</translation>
-    </message>
-    <message>
-        <source>The copy was aborted. Keys already written are kept.</source>
-        <translation>Die Kopie wurde abgebrochen. Bereits geschriebene Schlüssel bleiben.</translation>
-    </message>
-    <message>
-        <source>Abort</source>
-        <translation>Abbrechen</translation>
     </message>
     <message>
         <source>Last One Wins</source>
@@ -20945,21 +20772,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Paste Text</source>
         <translation>Text einfügen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Import %Ln key(s) into %1?</source>
-        <translation>
-            <numerusform>%Ln Schlüssel in %1 importieren?</numerusform>
-            <numerusform>%Ln Schlüssel in %1 importieren?</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This may take several transactions. You can stop, resume and undo it until this tab is closed.</source>
-        <translation>Das kann mehrere Transaktionen brauchen. Sie können es stoppen, fortsetzen und rückgängig machen, bis dieser Tab geschlossen wird.</translation>
-    </message>
-    <message>
-        <source>This may take several transactions. You can stop, resume and undo it.</source>
-        <translation>Das kann mehrere Transaktionen brauchen. Sie können es stoppen, fortsetzen und rückgängig machen.</translation>
     </message>
     <message>
         <source>Import</source>
@@ -21029,20 +20841,6 @@ Nicht verfügbar: %2</translation>
         <source>Only the first %1 differences are listed, so the options decide for all keys.</source>
         <translation>Nur die ersten %1 Unterschiede sind aufgelistet, deshalb gelten die Optionen für alle Schlüssel.</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln key(s) have no value in the file, and are left unchanged.</source>
-        <translation>
-            <numerusform>%Ln Schlüssel hat in der Datei keinen Wert und bleibt unverändert.</numerusform>
-            <numerusform>%Ln Schlüssel haben in der Datei keinen Wert und bleiben unverändert.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) without this prefix are skipped.</source>
-        <translation>
-            <numerusform>%Ln Schlüssel ohne dieses Präfix wird übersprungen.</numerusform>
-            <numerusform>%Ln Schlüssel ohne dieses Präfix werden übersprungen.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>A copy never deletes keys.</source>
         <translation>Eine Kopie löscht nichts.</translation>
@@ -21072,10 +20870,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Werte werden geprüft.</translation>
     </message>
     <message>
-        <source>The values are too large to list</source>
-        <translation>Die Werte sind zu groß für die Liste</translation>
-    </message>
-    <message>
         <source>Import never deletes.</source>
         <translation>Ein Import löscht nichts.</translation>
     </message>
@@ -21083,13 +20877,145 @@ Nicht verfügbar: %2</translation>
         <source>Choose Character Set…</source>
         <translation>Zeichensatz wählen…</translation>
     </message>
+</context>
+<context>
+    <name>etcdscope::CopyText</name>
     <message>
         <source>Not writable for this user: %1.</source>
         <translation>Für diesen Benutzer nicht schreibbar: %1.</translation>
     </message>
     <message>
+        <source>The values are too large to list</source>
+        <translation>Die Werte sind zu groß für die Liste</translation>
+    </message>
+    <message>
+        <source>Nothing to copy</source>
+        <translation>Nichts zu kopieren</translation>
+    </message>
+    <message>
+        <source>The other keys are the same on both sides.</source>
+        <translation>Die übrigen Schlüssel sind auf beiden Seiten gleich.</translation>
+    </message>
+    <message>
+        <source>No keys</source>
+        <translation>Keine Schlüssel</translation>
+    </message>
+    <message>
+        <source>No key of this cluster matches the query.</source>
+        <translation>Kein Schlüssel dieses Clusters passt zur Abfrage.</translation>
+    </message>
+    <message>
+        <source>No key of the snapshot matches the query.</source>
+        <translation>Kein Schlüssel des Snapshots passt zur Abfrage.</translation>
+    </message>
+    <message>
+        <source>No key matches the query.</source>
+        <translation>Kein Schlüssel passt zur Abfrage.</translation>
+    </message>
+    <message>
+        <source>The source is empty.</source>
+        <translation>Die Quelle ist leer.</translation>
+    </message>
+    <message>
+        <source>The source has no key with this prefix.</source>
+        <translation>Die Quelle hat keinen Schlüssel mit diesem Präfix.</translation>
+    </message>
+    <message>
+        <source>No new keys</source>
+        <translation>Keine neuen Schlüssel</translation>
+    </message>
+    <message>
+        <source>No differences</source>
+        <translation>Keine Unterschiede</translation>
+    </message>
+    <message>
+        <source>The keys that match in this cluster are the same in the snapshot.</source>
+        <translation>Die Treffer in diesem Cluster sind im Snapshot gleich.</translation>
+    </message>
+    <message>
+        <source>The keys that match in the source are the same in the destination.</source>
+        <translation>Die Treffer der Quelle sind im Ziel gleich.</translation>
+    </message>
+    <message>
+        <source>The selected keys are the same on both sides.</source>
+        <translation>Die ausgewählten Schlüssel sind auf beiden Seiten gleich.</translation>
+    </message>
+    <message>
+        <source>The destination has every key of the source, with the same value.</source>
+        <translation>Das Ziel hat jeden Schlüssel der Quelle mit demselben Wert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) have no value in the file, and are left unchanged.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel hat in der Datei keinen Wert und bleibt unverändert.</numerusform>
+            <numerusform>%Ln Schlüssel haben in der Datei keinen Wert und bleiben unverändert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) without this prefix are skipped.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel ohne dieses Präfix wird übersprungen.</numerusform>
+            <numerusform>%Ln Schlüssel ohne dieses Präfix werden übersprungen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %Ln key(s) into %1?</source>
+        <translation>
+            <numerusform>%Ln Schlüssel in %1 importieren?</numerusform>
+            <numerusform>%Ln Schlüssel in %1 importieren?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) within %1?</source>
+        <translation>
+            <numerusform>%Ln Schlüssel innerhalb von %1 kopieren?</numerusform>
+            <numerusform>%Ln Schlüssel innerhalb von %1 kopieren?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from v3 to v2 in %1?</source>
+        <translation>
+            <numerusform>%Ln Schlüssel in %1 von v3 nach v2 kopieren?</numerusform>
+            <numerusform>%Ln Schlüssel in %1 von v3 nach v2 kopieren?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from v2 to v3 in %1?</source>
+        <translation>
+            <numerusform>%Ln Schlüssel in %1 von v2 nach v3 kopieren?</numerusform>
+            <numerusform>%Ln Schlüssel in %1 von v2 nach v3 kopieren?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from %1 to %2?</source>
+        <translation>
+            <numerusform>%Ln Schlüssel von %1 nach %2 kopieren?</numerusform>
+            <numerusform>%Ln Schlüssel von %1 nach %2 kopieren?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Values are read at revision %1.</source>
+        <translation>Die Werte werden bei Revision %1 gelesen.</translation>
+    </message>
+    <message>
+        <source>Only the keys that match this query in %1 are copied: %2.</source>
+        <translation>Kopiert werden nur die Treffer dieser Abfrage in %1: %2.</translation>
+    </message>
+    <message>
         <source>Will be applied in one transaction.</source>
         <translation>Wird in einer Transaktion angewendet.</translation>
+    </message>
+    <message>
+        <source>This may take several transactions. You can stop, resume and undo it until this tab is closed.</source>
+        <translation>Das kann mehrere Transaktionen brauchen. Sie können es stoppen, fortsetzen und rückgängig machen, bis dieser Tab geschlossen wird.</translation>
+    </message>
+    <message>
+        <source>This may take several transactions. You can stop, resume and undo it.</source>
+        <translation>Das kann mehrere Transaktionen brauchen. Sie können es stoppen, fortsetzen und rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>This overwrites more than %1.</source>
+        <translation>Das überschreibt mehr als %1.</translation>
     </message>
 </context>
 <context>
@@ -21101,6 +21027,37 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Value as certificate</source>
         <translation>Wert als Zertifikat</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::CurrentCopy</name>
+    <message>
+        <source>Resume</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>Abort</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>The copy was aborted. Keys already written are kept.</source>
+        <translation>Die Kopie wurde abgebrochen. Bereits geschriebene Schlüssel bleiben.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether %1 more were written.</source>
+        <translation>Ob darüber hinaus %1 geschrieben wurden, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Rückgängig…</translation>
+    </message>
+    <message>
+        <source>The keys were copied. The originals remain, because their tab was closed.</source>
+        <translation>Die Schlüssel wurden kopiert. Die Originale bleiben, weil ihr Tab geschlossen wurde.</translation>
+    </message>
+    <message>
+        <source>Delete Originals…</source>
+        <translation>Originale löschen…</translation>
     </message>
 </context>
 <context>
@@ -22299,6 +22256,17 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::EventMarks</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 weitere</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::EventModel</name>
     <message>
         <source>created</source>
@@ -22553,6 +22521,33 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Go to key</source>
         <translation>Gehe zu Schlüssel</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ExpiryFields</name>
+    <message>
+        <source>Lease</source>
+        <translation>Lease</translation>
+    </message>
+    <message>
+        <source>Lease ID</source>
+        <translation>Lease-ID</translation>
+    </message>
+    <message>
+        <source>Lease ID as shown by etcdctl (hexadecimal). The key is deleted when the lease expires.</source>
+        <translation>Lease-ID wie in etcdctl (hexadezimal). Läuft die Lease ab, wird der Schlüssel gelöscht.</translation>
+    </message>
+    <message>
+        <source>&amp;TTL:</source>
+        <translation>&amp;TTL:</translation>
+    </message>
+    <message>
+        <source>or &amp;lease:</source>
+        <translation>oder &amp;Lease:</translation>
+    </message>
+    <message>
+        <source>Enter a TTL or a lease, not both. A TTL grants a new lease.</source>
+        <translation>Geben Sie eine TTL oder eine Lease ein, nicht beides. Eine TTL erzeugt eine neue Lease.</translation>
     </message>
 </context>
 <context>
@@ -23199,6 +23194,61 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::FocusActions</name>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>&amp;Rückgängig</translation>
+    </message>
+    <message>
+        <source>&amp;Redo</source>
+        <translation>Wieder&amp;holen</translation>
+    </message>
+    <message>
+        <source>&amp;Undo %1</source>
+        <translation>%1 &amp;rückgängig machen</translation>
+    </message>
+    <message>
+        <source>&amp;Redo %1</source>
+        <translation>%1 wieder&amp;holen</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>Bearbeiten</translation>
+    </message>
+    <message>
+        <source>Cu&amp;t</source>
+        <translation>A&amp;usschneiden</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Kopieren</translation>
+    </message>
+    <message>
+        <source>&amp;Paste</source>
+        <translation>&amp;Einfügen</translation>
+    </message>
+    <message>
+        <source>Select &amp;All</source>
+        <translation>&amp;Alles auswählen</translation>
+    </message>
+    <message>
+        <source>No text is being edited.</source>
+        <translation>Es wird kein Text bearbeitet.</translation>
+    </message>
+    <message>
+        <source>Typing</source>
+        <translation>Eingabe</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo.</source>
+        <translation>Es gibt nichts rückgängig zu machen.</translation>
+    </message>
+    <message>
+        <source>There is nothing to redo.</source>
+        <translation>Es gibt nichts zu wiederholen.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::FolderChangeSource</name>
     <message>
         <source>The v2 API has no history. These are the changes that this tab has seen.</source>
@@ -23756,6 +23806,29 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HashMessage</name>
+    <message>
+        <source>The hashes of whole databases can differ in a healthy cluster.</source>
+        <translation>Die Hashes ganzer Datenbanken können auch in einem gesunden Cluster abweichen.</translation>
+    </message>
+    <message>
+        <source>Not every member returned its hash. %1</source>
+        <translation>Nicht jeder Member hat seinen Hash gemeldet. %1</translation>
+    </message>
+    <message>
+        <source>Comparing hashes requires signing in to %1, which this connection does not include.</source>
+        <translation>Der Hash-Vergleich erfordert eine Anmeldung bei %1, was nicht zu dieser Verbindung gehört.</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>Sign In There</source>
+        <translation>Dort anmelden</translation>
     </message>
 </context>
 <context>
@@ -25014,26 +25087,6 @@ Nicht verfügbar: %2</translation>
         <translation>Bitten Sie um eine Rolle, die diese Schlüssel lesen darf, und laden Sie dann neu (F5).</translation>
     </message>
     <message>
-        <source>The search is not complete.</source>
-        <translation>Die Suche ist nicht abgeschlossen.</translation>
-    </message>
-    <message>
-        <source>Select at most %1 rows, or all of them.</source>
-        <translation>Wählen Sie höchstens %1 Zeilen oder alle.</translation>
-    </message>
-    <message>
-        <source>Nothing was copied: some keys are not loaded. Export the results instead.</source>
-        <translation>Nichts kopiert: Einige Schlüssel sind nicht geladen. Exportieren Sie die Treffer.</translation>
-    </message>
-    <message>
-        <source>Invalid regular expression.</source>
-        <translation>Ungültiger regulärer Ausdruck.</translation>
-    </message>
-    <message>
-        <source>Only groups are selected. Expand them and select their keys.</source>
-        <translation>Nur Gruppen sind ausgewählt. Klappen Sie sie auf und wählen Sie ihre Schlüssel.</translation>
-    </message>
-    <message>
         <source>Matching keys</source>
         <translation>Passende Schlüssel</translation>
     </message>
@@ -25989,6 +26042,57 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::KeyCreation</name>
+    <message>
+        <source>Nothing was written: this key already exists, at %1. Your text is kept.</source>
+        <translation>Nichts geschrieben: Dieser Schlüssel existiert bereits, bei %1. Ihr Text bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>A key with this name already exists.</source>
+        <translation>Ein Schlüssel dieses Namens existiert bereits.</translation>
+    </message>
+    <message>
+        <source>Nothing was written: another client created and deleted this key. Your text is kept.</source>
+        <translation>Nichts geschrieben: Ein anderer Client hat diesen Schlüssel angelegt und gelöscht. Ihr Text bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Open Existing Key</source>
+        <translation>Vorhandenen öffnen</translation>
+    </message>
+    <message>
+        <source>Nothing was written: lease %1 does not exist. Enter a TTL instead.</source>
+        <translation>Nichts geschrieben: Lease %1 existiert nicht. Geben Sie stattdessen eine TTL ein.</translation>
+    </message>
+    <message>
+        <source>Nothing was written: this user may not read the key. Writing without checking overwrites any existing value.</source>
+        <translation>Nichts geschrieben: Dieser Benutzer darf den Schlüssel nicht lesen. Ungeprüftes Schreiben überschreibt jeden vorhandenen Wert.</translation>
+    </message>
+    <message>
+        <source>Write Without Checking</source>
+        <translation>Ungeprüft schreiben</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, so the value may or may not be saved. This user may not read the key to check.</source>
+        <translation>Der Cluster hat nicht geantwortet; ob der Wert gespeichert ist, ist unbekannt. Dieser Benutzer darf den Schlüssel nicht zur Kontrolle lesen.</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, so the key may exist now. Retrying is safe: an existing key is never overwritten.</source>
+        <translation>Der Cluster hat nicht geantwortet, der Schlüssel kann also jetzt existieren. Ein neuer Versuch ist sicher: Ein vorhandener Schlüssel wird nie überschrieben.</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer. No key with this value exists yet, but a retry may create two.</source>
+        <translation>Der Cluster hat nicht geantwortet. Noch gibt es keinen Schlüssel mit diesem Wert, aber bei einem neuen Versuch können zwei entstehen.</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, but “%1” now has this value and is probably yours. A retry creates another key.</source>
+        <translation>Der Cluster hat nicht geantwortet, aber „%1“ hat jetzt diesen Wert und stammt wohl von Ihnen. Ein neuer Versuch legt einen weiteren Schlüssel an.</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>Schlüssel öffnen</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::KeyFacts</name>
     <message>
         <source>version %1</source>
@@ -26124,6 +26228,48 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::KeyForms</name>
+    <message>
+        <source>Continue</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) staged. Keys created from now on are not included.</source>
+        <translation>
+            <numerusform>%Ln Änderung vorgemerkt. Ab jetzt angelegte Schlüssel sind nicht enthalten.</numerusform>
+            <numerusform>%Ln Änderungen vorgemerkt. Ab jetzt angelegte Schlüssel sind nicht enthalten.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyHeader</name>
+    <message>
+        <source>Key actions</source>
+        <translation>Schlüsselaktionen</translation>
+    </message>
+    <message>
+        <source>loading…</source>
+        <translation>lädt…</translation>
+    </message>
+    <message>
+        <source>not loaded</source>
+        <translation>nicht geladen</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <comment>of a key that is gone</comment>
+        <translation>abgelaufen</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>gelöscht</translation>
+    </message>
+    <message>
+        <source>new key</source>
+        <translation>neuer Schlüssel</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::KeyLabel</name>
     <message>
         <source>Key %1</source>
@@ -26225,7 +26371,47 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::KeyPage</name>
+    <name>etcdscope::KeyNotice</name>
+    <message>
+        <source>Loading value…</source>
+        <translation>Wert wird geladen…</translation>
+    </message>
+    <message>
+        <source>Search WAL</source>
+        <translation>Im WAL suchen</translation>
+    </message>
+    <message>
+        <source>Key expired</source>
+        <translation>Schlüssel abgelaufen</translation>
+    </message>
+    <message>
+        <source>At %1.</source>
+        <translation>Bei %1.</translation>
+    </message>
+    <message>
+        <source>Recreate…</source>
+        <translation>Neu anlegen…</translation>
+    </message>
+    <message>
+        <source>Lease ended</source>
+        <translation>Lease beendet</translation>
+    </message>
+    <message>
+        <source>The key was deleted at %1. Its lease has expired or was revoked.</source>
+        <translation>Der Schlüssel wurde bei %1 gelöscht. Seine Lease ist abgelaufen oder wurde widerrufen.</translation>
+    </message>
+    <message>
+        <source>Key deleted</source>
+        <translation>Schlüssel gelöscht</translation>
+    </message>
+    <message>
+        <source>Key not found</source>
+        <translation>Schlüssel nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Key does not exist</source>
+        <translation>Schlüssel existiert nicht</translation>
+    </message>
     <message>
         <source>Not found in %1 at %2.</source>
         <translation>In %1 bei %2 nicht gefunden.</translation>
@@ -26235,26 +26421,32 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüssel anlegen…</translation>
     </message>
     <message>
+        <source>No read permission</source>
+        <translation>Keine Leseberechtigung</translation>
+    </message>
+    <message>
+        <source>With write permission, you can still set a new value.</source>
+        <translation>Mit Schreibberechtigung können Sie trotzdem einen neuen Wert setzen.</translation>
+    </message>
+    <message>
+        <source>Write Value…</source>
+        <translation>Wert schreiben…</translation>
+    </message>
+    <message>
         <source>The value could not be loaded</source>
         <translation>Der Wert ließ sich nicht laden</translation>
     </message>
     <message>
-        <source>loading…</source>
-        <translation>lädt…</translation>
+        <source>Retry</source>
+        <translation>Erneut versuchen</translation>
     </message>
     <message>
-        <source>expired</source>
-        <comment>of a key that is gone</comment>
-        <translation>abgelaufen</translation>
+        <source>Similar names:</source>
+        <translation>Ähnliche Namen:</translation>
     </message>
-    <message>
-        <source>deleted</source>
-        <translation>gelöscht</translation>
-    </message>
-    <message>
-        <source>not loaded</source>
-        <translation>nicht geladen</translation>
-    </message>
+</context>
+<context>
+    <name>etcdscope::KeyPage</name>
     <message>
         <source>The key is being saved.</source>
         <translation>Der Schlüssel wird gerade gespeichert.</translation>
@@ -26276,34 +26468,6 @@ Nicht verfügbar: %2</translation>
         <translation>Kein Wert ist geöffnet.</translation>
     </message>
     <message>
-        <source>new key</source>
-        <translation>neuer Schlüssel</translation>
-    </message>
-    <message>
-        <source>Loading value…</source>
-        <translation>Wert wird geladen…</translation>
-    </message>
-    <message>
-        <source>Search WAL</source>
-        <translation>Im WAL suchen</translation>
-    </message>
-    <message>
-        <source>Recreate…</source>
-        <translation>Neu anlegen…</translation>
-    </message>
-    <message>
-        <source>With write permission, you can still set a new value.</source>
-        <translation>Mit Schreibberechtigung können Sie trotzdem einen neuen Wert setzen.</translation>
-    </message>
-    <message>
-        <source>Write Value…</source>
-        <translation>Wert schreiben…</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>Erneut versuchen</translation>
-    </message>
-    <message>
         <source>Updated to %1 by another client</source>
         <translation>Von anderem Client auf %1 aktualisiert</translation>
     </message>
@@ -26316,36 +26480,8 @@ Nicht verfügbar: %2</translation>
         <translation>Vorgemerkte Änderung ersetzen</translation>
     </message>
     <message>
-        <source>Key expired</source>
-        <translation>Schlüssel abgelaufen</translation>
-    </message>
-    <message>
-        <source>Key deleted</source>
-        <translation>Schlüssel gelöscht</translation>
-    </message>
-    <message>
-        <source>Key not found</source>
-        <translation>Schlüssel nicht gefunden</translation>
-    </message>
-    <message>
-        <source>Key does not exist</source>
-        <translation>Schlüssel existiert nicht</translation>
-    </message>
-    <message>
-        <source>No read permission</source>
-        <translation>Keine Leseberechtigung</translation>
-    </message>
-    <message>
         <source>No key is open.</source>
         <translation>Kein Schlüssel ist geöffnet.</translation>
-    </message>
-    <message>
-        <source>Lease ended</source>
-        <translation>Lease beendet</translation>
-    </message>
-    <message>
-        <source>The key was deleted at %1. Its lease has expired or was revoked.</source>
-        <translation>Der Schlüssel wurde bei %1 gelöscht. Seine Lease ist abgelaufen oder wurde widerrufen.</translation>
     </message>
     <message>
         <source>Nothing was deleted. %1</source>
@@ -26355,25 +26491,9 @@ Nicht verfügbar: %2</translation>
         <source>Nothing was written. %1</source>
         <translation>Nichts wurde geschrieben. %1</translation>
     </message>
-    <message>
-        <source>At %1.</source>
-        <translation>Bei %1.</translation>
-    </message>
-    <message>
-        <source>Similar names:</source>
-        <translation>Ähnliche Namen:</translation>
-    </message>
-    <message>
-        <source>Key actions</source>
-        <translation>Schlüsselaktionen</translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::KeyPanel</name>
-    <message>
-        <source>Continue</source>
-        <translation>Fortsetzen</translation>
-    </message>
     <message>
         <source>No key selected</source>
         <translation>Kein Schlüssel ausgewählt</translation>
@@ -26393,13 +26513,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>You can copy, rename or delete them together.</source>
         <translation>Sie können sie gemeinsam kopieren, umbenennen oder löschen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln change(s) staged. Keys created from now on are not included.</source>
-        <translation>
-            <numerusform>%Ln Änderung vorgemerkt. Ab jetzt angelegte Schlüssel sind nicht enthalten.</numerusform>
-            <numerusform>%Ln Änderungen vorgemerkt. Ab jetzt angelegte Schlüssel sind nicht enthalten.</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -27370,6 +27483,29 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Back to List</source>
         <translation>Zurück zur Liste</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ListedResults</name>
+    <message>
+        <source>Select at most %1 rows, or all of them.</source>
+        <translation>Wählen Sie höchstens %1 Zeilen oder alle.</translation>
+    </message>
+    <message>
+        <source>Only groups are selected. Expand them and select their keys.</source>
+        <translation>Nur Gruppen sind ausgewählt. Klappen Sie sie auf und wählen Sie ihre Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The search is not complete.</source>
+        <translation>Die Suche ist nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Invalid regular expression.</source>
+        <translation>Ungültiger regulärer Ausdruck.</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: some keys are not loaded. Export the results instead.</source>
+        <translation>Nichts kopiert: Einige Schlüssel sind nicht geladen. Exportieren Sie die Treffer.</translation>
     </message>
 </context>
 <context>
@@ -28390,15 +28526,7 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::MainWindow</name>
-    <message>
-        <source>File</source>
-        <translation>Datei</translation>
-    </message>
-    <message>
-        <source>Help</source>
-        <translation>Hilfe</translation>
-    </message>
+    <name>etcdscope::MainMenus</name>
     <message>
         <source>&amp;File</source>
         <translation>&amp;Datei</translation>
@@ -28412,6 +28540,11 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Ansicht</translation>
     </message>
     <message>
+        <source>&amp;Go</source>
+        <comment>the menu</comment>
+        <translation>&amp;Gehe zu</translation>
+    </message>
+    <message>
         <source>&amp;Key</source>
         <translation>&amp;Schlüssel</translation>
     </message>
@@ -28422,6 +28555,17 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Help</source>
         <translation>&amp;Hilfe</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::MainWindow</name>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>Hilfe</translation>
     </message>
     <message>
         <source>&amp;Open Connection…</source>
@@ -28442,42 +28586,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Edit</source>
         <translation>Bearbeiten</translation>
-    </message>
-    <message>
-        <source>&amp;Undo</source>
-        <translation>&amp;Rückgängig</translation>
-    </message>
-    <message>
-        <source>&amp;Redo</source>
-        <translation>Wieder&amp;holen</translation>
-    </message>
-    <message>
-        <source>Cu&amp;t</source>
-        <translation>A&amp;usschneiden</translation>
-    </message>
-    <message>
-        <source>&amp;Copy</source>
-        <translation>&amp;Kopieren</translation>
-    </message>
-    <message>
-        <source>&amp;Paste</source>
-        <translation>&amp;Einfügen</translation>
-    </message>
-    <message>
-        <source>Select &amp;All</source>
-        <translation>&amp;Alles auswählen</translation>
-    </message>
-    <message>
-        <source>There is nothing to undo.</source>
-        <translation>Es gibt nichts rückgängig zu machen.</translation>
-    </message>
-    <message>
-        <source>There is nothing to redo.</source>
-        <translation>Es gibt nichts zu wiederholen.</translation>
-    </message>
-    <message>
-        <source>No text is being edited.</source>
-        <translation>Es wird kein Text bearbeitet.</translation>
     </message>
     <message>
         <source>View</source>
@@ -28520,16 +28628,6 @@ Nicht verfügbar: %2</translation>
         <translation>Sitzungen</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <comment>a session and its state</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Close %1</source>
-        <comment>a tab</comment>
-        <translation>%1 schließen</translation>
-    </message>
-    <message>
         <source>%1 - Etcdscope</source>
         <comment>a session</comment>
         <translation>%1 - Etcdscope</translation>
@@ -28538,10 +28636,6 @@ Nicht verfügbar: %2</translation>
         <source>Start</source>
         <comment>the tab of the start page</comment>
         <translation>Start</translation>
-    </message>
-    <message>
-        <source>Signed out</source>
-        <translation>Abgemeldet</translation>
     </message>
     <message>
         <source>Open &amp;File…</source>
@@ -28560,11 +28654,6 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Neue Verbindung…</translation>
     </message>
     <message>
-        <source>&amp;Go</source>
-        <comment>the menu</comment>
-        <translation>&amp;Gehe zu</translation>
-    </message>
-    <message>
         <source>Close Connec&amp;tion</source>
         <translation>Verbindung schl&amp;ießen</translation>
     </message>
@@ -28573,20 +28662,8 @@ Nicht verfügbar: %2</translation>
         <translation>Tab schließen</translation>
     </message>
     <message>
-        <source>&amp;Undo %1</source>
-        <translation>%1 &amp;rückgängig machen</translation>
-    </message>
-    <message>
-        <source>&amp;Redo %1</source>
-        <translation>%1 wieder&amp;holen</translation>
-    </message>
-    <message>
         <source>&amp;Close</source>
         <translation>&amp;Schließen</translation>
-    </message>
-    <message>
-        <source>Typing</source>
-        <translation>Eingabe</translation>
     </message>
 </context>
 <context>
@@ -29408,6 +29485,73 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::MemberTools</name>
+    <message>
+        <source>Leadership transferred</source>
+        <translation>Leader gewechselt</translation>
+    </message>
+    <message>
+        <source>Membership updated</source>
+        <translation>Member-Liste geändert</translation>
+    </message>
+    <message>
+        <source>To protect quorum, etcd requires the voting members to be connected for five seconds first.</source>
+        <translation>Zum Schutz des Quorums verlangt etcd, dass die stimmberechtigten Member seit fünf Sekunden verbunden sind.</translation>
+    </message>
+    <message>
+        <source>Outcome unknown: the member list does not show the change, but it may have been applied or may still be. %1</source>
+        <translation>Ergebnis unbekannt: Die Member-Liste zeigt die Änderung nicht, sie kann aber erfolgt sein oder noch erfolgen. %1</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. %1</source>
+        <translation>Nichts wurde geändert. %1</translation>
+    </message>
+    <message>
+        <source>The v2 API cannot do this.</source>
+        <translation>Die v2-API kann das nicht.</translation>
+    </message>
+    <message>
+        <source>Select a member on the Cluster page first.</source>
+        <translation>Wählen Sie zuerst einen Member auf der Seite „Cluster“.</translation>
+    </message>
+    <message>
+        <source>Open the Cluster page first.</source>
+        <translation>Öffnen Sie zuerst die Seite „Cluster“.</translation>
+    </message>
+    <message>
+        <source>The member list is unavailable.</source>
+        <translation>Die Member-Liste ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>All endpoints of this tab are unreachable.</source>
+        <translation>Kein Endpunkt dieses Tabs ist erreichbar.</translation>
+    </message>
+    <message>
+        <source>Without a leader, the members cannot be changed.</source>
+        <translation>Ohne Leader lassen sich die Member nicht ändern.</translation>
+    </message>
+    <message>
+        <source>Waiting for the members to answer.</source>
+        <translation>Die Antworten der Member stehen noch aus.</translation>
+    </message>
+    <message>
+        <source>There is no other voting member.</source>
+        <translation>Es gibt keinen anderen Voter.</translation>
+    </message>
+    <message>
+        <source>Only a learner can be promoted.</source>
+        <translation>Nur ein Learner lässt sich hochstufen.</translation>
+    </message>
+    <message>
+        <source>This needs etcd 3.4 or newer.</source>
+        <translation>Dafür ist etcd 3.4 oder neuer nötig.</translation>
+    </message>
+    <message>
+        <source>Remove the learner, and add a new one.</source>
+        <translation>Entfernen Sie den Learner und fügen Sie einen neuen hinzu.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::MessageBar</name>
     <message>
         <source>Close (Esc)</source>
@@ -29848,24 +29992,12 @@ Nicht verfügbar: %2</translation>
         <translation>Verzeichnis</translation>
     </message>
     <message>
-        <source>Lease</source>
-        <translation>Lease</translation>
-    </message>
-    <message>
-        <source>Lease ID as shown by etcdctl (hexadecimal). The key is deleted when the lease expires.</source>
-        <translation>Lease-ID wie in etcdctl (hexadezimal). Läuft die Lease ab, wird der Schlüssel gelöscht.</translation>
-    </message>
-    <message>
         <source>&amp;Load Value from File…</source>
         <translation>&amp;Wert aus Datei laden…</translation>
     </message>
     <message>
         <source>T&amp;ype:</source>
         <translation>T&amp;yp:</translation>
-    </message>
-    <message>
-        <source>&amp;TTL:</source>
-        <translation>&amp;TTL:</translation>
     </message>
     <message>
         <source>New directory</source>
@@ -29889,26 +30021,6 @@ Nicht verfügbar: %2</translation>
         <translation>Anzulegender Schlüssel: %1</translation>
     </message>
     <message>
-        <source>A key with this name already exists.</source>
-        <translation>Ein Schlüssel dieses Namens existiert bereits.</translation>
-    </message>
-    <message>
-        <source>Open Existing Key</source>
-        <translation>Vorhandenen öffnen</translation>
-    </message>
-    <message>
-        <source>Write Without Checking</source>
-        <translation>Ungeprüft schreiben</translation>
-    </message>
-    <message>
-        <source>The cluster did not answer, so the value may or may not be saved. This user may not read the key to check.</source>
-        <translation>Der Cluster hat nicht geantwortet; ob der Wert gespeichert ist, ist unbekannt. Dieser Benutzer darf den Schlüssel nicht zur Kontrolle lesen.</translation>
-    </message>
-    <message>
-        <source>Open Key</source>
-        <translation>Schlüssel öffnen</translation>
-    </message>
-    <message>
         <source>The value for your new key is kept.</source>
         <translation>Der Wert für Ihren neuen Schlüssel bleibt erhalten.</translation>
     </message>
@@ -29929,48 +30041,8 @@ Nicht verfügbar: %2</translation>
         <translation>Trotzdem anlegen</translation>
     </message>
     <message>
-        <source>Lease ID</source>
-        <translation>Lease-ID</translation>
-    </message>
-    <message>
-        <source>or &amp;lease:</source>
-        <translation>oder &amp;Lease:</translation>
-    </message>
-    <message>
         <source>You have an unfinished new key. Rename it to “%1”?</source>
         <translation>Sie haben einen unfertigen neuen Schlüssel. In „%1“ umbenennen?</translation>
-    </message>
-    <message>
-        <source>Enter a TTL or a lease, not both. A TTL grants a new lease.</source>
-        <translation>Geben Sie eine TTL oder eine Lease ein, nicht beides. Eine TTL erzeugt eine neue Lease.</translation>
-    </message>
-    <message>
-        <source>Nothing was written: this key already exists, at %1. Your text is kept.</source>
-        <translation>Nichts geschrieben: Dieser Schlüssel existiert bereits, bei %1. Ihr Text bleibt erhalten.</translation>
-    </message>
-    <message>
-        <source>Nothing was written: another client created and deleted this key. Your text is kept.</source>
-        <translation>Nichts geschrieben: Ein anderer Client hat diesen Schlüssel angelegt und gelöscht. Ihr Text bleibt erhalten.</translation>
-    </message>
-    <message>
-        <source>Nothing was written: lease %1 does not exist. Enter a TTL instead.</source>
-        <translation>Nichts geschrieben: Lease %1 existiert nicht. Geben Sie stattdessen eine TTL ein.</translation>
-    </message>
-    <message>
-        <source>Nothing was written: this user may not read the key. Writing without checking overwrites any existing value.</source>
-        <translation>Nichts geschrieben: Dieser Benutzer darf den Schlüssel nicht lesen. Ungeprüftes Schreiben überschreibt jeden vorhandenen Wert.</translation>
-    </message>
-    <message>
-        <source>The cluster did not answer, so the key may exist now. Retrying is safe: an existing key is never overwritten.</source>
-        <translation>Der Cluster hat nicht geantwortet, der Schlüssel kann also jetzt existieren. Ein neuer Versuch ist sicher: Ein vorhandener Schlüssel wird nie überschrieben.</translation>
-    </message>
-    <message>
-        <source>The cluster did not answer. No key with this value exists yet, but a retry may create two.</source>
-        <translation>Der Cluster hat nicht geantwortet. Noch gibt es keinen Schlüssel mit diesem Wert, aber bei einem neuen Versuch können zwei entstehen.</translation>
-    </message>
-    <message>
-        <source>The cluster did not answer, but “%1” now has this value and is probably yours. A retry creates another key.</source>
-        <translation>Der Cluster hat nicht geantwortet, aber „%1“ hat jetzt diesen Wert und stammt wohl von Ihnen. Ein neuer Versuch legt einen weiteren Schlüssel an.</translation>
     </message>
     <message>
         <source>This key already has a staged change or an unsaved edit. Your text is kept.</source>
@@ -31226,6 +31298,23 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Advanced</source>
         <translation>Erweitert</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ProfileResolver</name>
+    <message>
+        <source>The endpoints of %1 could not be found. %2</source>
+        <comment>a connection, why</comment>
+        <translation>Die Endpunkte von %1 wurden nicht gefunden. %2</translation>
+    </message>
+    <message>
+        <source>Nothing was sent because the cluster may use TLS. If it does not, set “Encrypted” to “Never (http)” in the connection.</source>
+        <translation>Nichts wurde gesendet, da der Cluster TLS nutzen könnte. Falls nicht, setzen Sie in der Verbindung „Verschlüsselt“ auf „Nie (http)“.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be opened. %2</source>
+        <comment>a connection, why</comment>
+        <translation>%1 lässt sich nicht öffnen. %2</translation>
     </message>
 </context>
 <context>
@@ -34518,6 +34607,23 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::SessionTabs</name>
+    <message>
+        <source>Signed out</source>
+        <translation>Abgemeldet</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a session and its state</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Close %1</source>
+        <comment>a tab</comment>
+        <translation>%1 schließen</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::SessionView</name>
     <message>
         <source>This connection is already saved.</source>
@@ -36980,11 +37086,7 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::TimelineCharts</name>
-    <message>
-        <source>Charts and events over time</source>
-        <translation>Diagramme und Ereignisse im Zeitverlauf</translation>
-    </message>
+    <name>etcdscope::TimelineChartRow</name>
     <message>
         <source>highest</source>
         <translation>Höchstwert</translation>
@@ -36997,6 +37099,26 @@ Nicht verfügbar: %2</translation>
         <source>of %1</source>
         <comment>a member</comment>
         <translation>von %1</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <comment>a time</comment>
+        <translation>um %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>quota %1</source>
+        <translation>Quota %1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TimelineCharts</name>
+    <message>
+        <source>Charts and events over time</source>
+        <translation>Diagramme und Ereignisse im Zeitverlauf</translation>
     </message>
     <message>
         <source>From %1 to %2</source>
@@ -37015,16 +37137,8 @@ Nicht verfügbar: %2</translation>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>%1 more</source>
-        <translation>%1 weitere</translation>
-    </message>
-    <message>
         <source>not recorded</source>
         <translation>nicht aufgezeichnet</translation>
-    </message>
-    <message>
-        <source>quota %1</source>
-        <translation>Quota %1</translation>
     </message>
     <message>
         <source>Events</source>
@@ -37033,11 +37147,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>now</source>
         <translation>jetzt</translation>
-    </message>
-    <message>
-        <source>at %1</source>
-        <comment>a time</comment>
-        <translation>um %1</translation>
     </message>
     <message>
         <source>Logs only from %1 to %2</source>
@@ -38685,14 +38794,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::ValueEditor</name>
     <message>
-        <source>Value as text</source>
-        <translation>Wert als Text</translation>
-    </message>
-    <message>
-        <source>Content</source>
-        <translation>Inhalt</translation>
-    </message>
-    <message>
         <source>Value as formatted %1</source>
         <translation>Wert als formatiertes %1</translation>
     </message>
@@ -38703,14 +38804,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>loading %1 %</source>
         <translation>lädt %1 %</translation>
-    </message>
-    <message>
-        <source>Image</source>
-        <translation>Bild</translation>
-    </message>
-    <message>
-        <source>Certificate</source>
-        <translation>Zertifikat</translation>
     </message>
     <message>
         <source>The value is not shown as text.</source>
@@ -38727,10 +38820,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Expand JSON in Strings</source>
         <translation>JSON in Strings aufklappen</translation>
-    </message>
-    <message>
-        <source>Masked value</source>
-        <translation>Maskierter Wert</translation>
     </message>
     <message>
         <source>Show the secret first.</source>
@@ -38759,14 +38848,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This view is read-only. Edit the value in Text or Hex.</source>
         <translation>Diese Ansicht ist schreibgeschützt. Bearbeiten Sie den Wert unter „Text“ oder „Hex“.</translation>
-    </message>
-    <message>
-        <source>Format</source>
-        <translation>Format</translation>
-    </message>
-    <message>
-        <source>Read as %1</source>
-        <translation>Gelesen als %1</translation>
     </message>
     <message>
         <source>Nothing was pasted: the text does not fit this value&apos;s format. To edit the value, choose Show Secret.</source>
@@ -39253,6 +39334,17 @@ Nicht verfügbar: %2</translation>
             <numerusform>%n Hinweis</numerusform>
             <numerusform>%n Hinweise</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ViewerStack</name>
+    <message>
+        <source>Value as text</source>
+        <translation>Wert als Text</translation>
+    </message>
+    <message>
+        <source>Masked value</source>
+        <translation>Maskierter Wert</translation>
     </message>
 </context>
 <context>

@@ -157,6 +157,16 @@
     </message>
 </context>
 <context>
+    <name>EditorPainter</name>
+    <message numerus="yes">
+        <source>%Ln line(s)</source>
+        <translation>
+            <numerusform>%Ln line</numerusform>
+            <numerusform>%Ln lines</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>EventWords</name>
     <message numerus="yes">
         <source>%1 slow request(s) on %2</source>
@@ -1461,16 +1471,6 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::CodeEditor</name>
-    <message numerus="yes">
-        <source>%Ln line(s)</source>
-        <translation>
-            <numerusform>%Ln line</numerusform>
-            <numerusform>%Ln lines</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::ColumnCheck</name>
     <message numerus="yes">
         <source>The field %1 is not in the %Ln result(s) checked for it.</source>
@@ -1519,7 +1519,28 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::CopyPage</name>
+    <name>etcdscope::CopyText</name>
+    <message numerus="yes">
+        <source>%Ln key(s) have no value in the file, and are left unchanged.</source>
+        <translation>
+            <numerusform>%Ln key have no value in the file, and are left unchanged.</numerusform>
+            <numerusform>%Ln keys have no value in the file, and are left unchanged.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) without this prefix are skipped.</source>
+        <translation>
+            <numerusform>%Ln key without this prefix are skipped.</numerusform>
+            <numerusform>%Ln keys without this prefix are skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %Ln key(s) into %1?</source>
+        <translation>
+            <numerusform>Import %Ln key into %1?</numerusform>
+            <numerusform>Import %Ln keys into %1?</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>Copy %Ln key(s) within %1?</source>
         <translation>
@@ -1546,27 +1567,6 @@
         <translation>
             <numerusform>Copy %Ln key from %1 to %2?</numerusform>
             <numerusform>Copy %Ln keys from %1 to %2?</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Import %Ln key(s) into %1?</source>
-        <translation>
-            <numerusform>Import %Ln key into %1?</numerusform>
-            <numerusform>Import %Ln keys into %1?</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) have no value in the file, and are left unchanged.</source>
-        <translation>
-            <numerusform>%Ln key have no value in the file, and are left unchanged.</numerusform>
-            <numerusform>%Ln keys have no value in the file, and are left unchanged.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) without this prefix are skipped.</source>
-        <translation>
-            <numerusform>%Ln key without this prefix are skipped.</numerusform>
-            <numerusform>%Ln keys without this prefix are skipped.</numerusform>
         </translation>
     </message>
 </context>
@@ -1957,7 +1957,7 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::KeyPanel</name>
+    <name>etcdscope::KeyForms</name>
     <message numerus="yes">
         <source>%Ln change(s) staged. Keys created from now on are not included.</source>
         <translation>

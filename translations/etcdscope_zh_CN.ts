@@ -3167,6 +3167,15 @@ Try &apos;%1 --help&apos;.
     </message>
 </context>
 <context>
+    <name>EditorPainter</name>
+    <message numerus="yes">
+        <source>%Ln line(s)</source>
+        <translation>
+            <numerusform>%Ln 行</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>EffectText</name>
     <message>
         <source>%1 (encrypted with %2)</source>
@@ -6301,6 +6310,29 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
         <source>%1 %2</source>
         <comment>date and time with the zone, and the zone&apos;s name</comment>
         <translation>%1 %2</translation>
+    </message>
+</context>
+<context>
+    <name>FormatLabels</name>
+    <message>
+        <source>Content</source>
+        <translation>内容</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>图片</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>证书</translation>
+    </message>
+    <message>
+        <source>Read as %1</source>
+        <translation>按 %1 读取</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
     </message>
 </context>
 <context>
@@ -19055,14 +19087,6 @@ Not available: %2</source>
         <translation>v2 API 不支持此操作。</translation>
     </message>
     <message>
-        <source>Without a leader, the members cannot be changed.</source>
-        <translation>没有 Leader 时无法变更成员。</translation>
-    </message>
-    <message>
-        <source>Only a learner can be promoted.</source>
-        <translation>只有 Learner 可以提升。</translation>
-    </message>
-    <message>
         <source>All members are shown.</source>
         <translation>已显示所有成员。</translation>
     </message>
@@ -19071,28 +19095,12 @@ Not available: %2</source>
         <translation>正在比较哈希。</translation>
     </message>
     <message>
-        <source>The hashes of whole databases can differ in a healthy cluster.</source>
-        <translation>即使集群健康，整个数据库的哈希也可能不同。</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <translation>、</translation>
-    </message>
-    <message>
-        <source>Sign In There</source>
-        <translation>登录该地址</translation>
-    </message>
-    <message>
         <source>Export Charts</source>
         <translation>导出图表</translation>
     </message>
     <message>
         <source>Exported to %1</source>
         <translation>已导出到 %1</translation>
-    </message>
-    <message>
-        <source>Nothing was changed. %1</source>
-        <translation>未做任何更改。%1</translation>
     </message>
     <message>
         <source>Cluster</source>
@@ -19113,14 +19121,6 @@ Not available: %2</source>
     <message>
         <source>R&amp;eplace Member…</source>
         <translation>替换成员(&amp;E)…</translation>
-    </message>
-    <message>
-        <source>This needs etcd 3.4 or newer.</source>
-        <translation>需要 etcd 3.4 或更高版本。</translation>
-    </message>
-    <message>
-        <source>Remove the learner, and add a new one.</source>
-        <translation>请移除该 Learner，再添加一个新的。</translation>
     </message>
     <message>
         <source>Comparing hashes…</source>
@@ -19151,10 +19151,6 @@ Not available: %2</source>
         <translation>成员列表不可用。</translation>
     </message>
     <message>
-        <source>All endpoints of this tab are unreachable.</source>
-        <translation>本标签页的端点均无法访问。</translation>
-    </message>
-    <message>
         <source>There is no other voting member.</source>
         <translation>没有其他投票成员。</translation>
     </message>
@@ -19167,36 +19163,12 @@ Not available: %2</source>
         <translation>请输入形如 http://10.0.0.3:2381 的指标 URL，不含用户和查询参数。</translation>
     </message>
     <message>
-        <source>Not every member returned its hash. %1</source>
-        <translation>部分成员未返回哈希。%1</translation>
-    </message>
-    <message>
-        <source>Comparing hashes requires signing in to %1, which this connection does not include.</source>
-        <translation>比较哈希需要登录 %1，而此连接不包含这些地址。</translation>
-    </message>
-    <message>
-        <source>Leadership transferred</source>
-        <translation>Leader 已转移</translation>
-    </message>
-    <message>
-        <source>Membership updated</source>
-        <translation>成员已变更</translation>
-    </message>
-    <message>
-        <source>Outcome unknown: the member list does not show the change, but it may have been applied or may still be. %1</source>
-        <translation>结果未知：成员列表中看不到此变更，但它可能已经生效，也可能稍后生效。%1</translation>
-    </message>
-    <message>
         <source>Commands copied</source>
         <translation>已复制命令</translation>
     </message>
     <message>
         <source>Link copied</source>
         <translation>已复制链接</translation>
-    </message>
-    <message>
-        <source>To protect quorum, etcd requires the voting members to be connected for five seconds first.</source>
-        <translation>为保护法定人数，etcd 要求投票成员先保持连接五秒。</translation>
     </message>
     <message>
         <source>Copied %1</source>
@@ -19223,10 +19195,6 @@ Not available: %2</source>
         <translation>添加成员(&amp;B)…</translation>
     </message>
     <message>
-        <source>Waiting for the members to answer.</source>
-        <translation>正在等待成员响应。</translation>
-    </message>
-    <message>
         <source>Show Tr&amp;affic</source>
         <translation>显示流量(&amp;A)</translation>
     </message>
@@ -19240,12 +19208,6 @@ Not available: %2</source>
     <message>
         <source>Value</source>
         <translation>值</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln line(s)</source>
-        <translation>
-            <numerusform>%Ln 行</numerusform>
-        </translation>
     </message>
     <message>
         <source>Ctrl+F searches.</source>
@@ -20139,20 +20101,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>The endpoints of %1 could not be found. %2</source>
-        <comment>a connection, why</comment>
-        <translation>找不到 %1 的端点。%2</translation>
-    </message>
-    <message>
-        <source>Nothing was sent because the cluster may use TLS. If it does not, set “Encrypted” to “Never (http)” in the connection.</source>
-        <translation>集群可能使用 TLS，因此未发送任何内容。如果并未使用，请在连接中将“加密”设为“从不（http）”。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be opened. %2</source>
-        <comment>a connection, why</comment>
-        <translation>无法打开 %1。%2</translation>
-    </message>
-    <message>
         <source>Some passwords of %1 could not be moved. They are still saved in the old place.</source>
         <comment>a connection</comment>
         <translation>%1 的部分密码未能迁移，仍保存在原处。</translation>
@@ -20488,11 +20436,50 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::CopyPage</name>
+    <name>etcdscope::CopyOptions</name>
     <message>
         <source>Empty &amp;directories become keys</source>
         <translation>将空目录转为键(&amp;D)</translation>
     </message>
+    <message>
+        <source>Skip</source>
+        <translation>跳过</translation>
+    </message>
+    <message>
+        <source>Overwrite, skip conflicts</source>
+        <translation>覆盖，跳过冲突</translation>
+    </message>
+    <message>
+        <source>Overwrite always</source>
+        <translation>始终覆盖</translation>
+    </message>
+    <message>
+        <source>A conflict is a key that was modified after the preview or, within one cluster, after the source revision.</source>
+        <translation>冲突是指键在预览之后被修改；在同一集群内，也包括在来源修订版本之后被修改。</translation>
+    </message>
+    <message>
+        <source>Keep TTL</source>
+        <translation>保留 TTL</translation>
+    </message>
+    <message>
+        <source>Copy without a TTL</source>
+        <translation>不带 TTL 复制</translation>
+    </message>
+    <message>
+        <source>The v3 API has no directories. Such a key ends with “/” and has an empty value.</source>
+        <translation>v3 API 没有目录。这样的键以“/”结尾，值为空。</translation>
+    </message>
+    <message>
+        <source>Ex&amp;isting keys</source>
+        <translation>已存在的键(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Expirin&amp;g keys</source>
+        <translation>带 TTL 的键(&amp;G)</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::CopyPage</name>
     <message>
         <source>Preview</source>
         <translation>预览</translation>
@@ -20510,22 +20497,6 @@ Not available: %2</source>
         <translation>新前缀(&amp;X)</translation>
     </message>
     <message>
-        <source>Overwrite always</source>
-        <translation>始终覆盖</translation>
-    </message>
-    <message>
-        <source>The v3 API has no directories. Such a key ends with “/” and has an empty value.</source>
-        <translation>v3 API 没有目录。这样的键以“/”结尾，值为空。</translation>
-    </message>
-    <message>
-        <source>Ex&amp;isting keys</source>
-        <translation>已存在的键(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Expirin&amp;g keys</source>
-        <translation>带 TTL 的键(&amp;G)</translation>
-    </message>
-    <message>
         <source>Enter another prefix, or an older revision.</source>
         <translation>请输入其他前缀，或更早的修订版本。</translation>
     </message>
@@ -20534,76 +20505,16 @@ Not available: %2</source>
         <translation>最多可暂存 %1、%2。</translation>
     </message>
     <message>
-        <source>No keys</source>
-        <translation>没有键</translation>
-    </message>
-    <message>
-        <source>The source has no key with this prefix.</source>
-        <translation>来源中没有带此前缀的键。</translation>
-    </message>
-    <message>
-        <source>No differences</source>
-        <translation>没有差异</translation>
-    </message>
-    <message>
-        <source>The destination has every key of the source, with the same value.</source>
-        <translation>目标中已有来源的所有键，且值相同。</translation>
-    </message>
-    <message>
         <source>Open %1 in another tab first.</source>
         <translation>请先在另一个标签页中打开 %1。</translation>
-    </message>
-    <message>
-        <source>It is unknown whether %1 more were written.</source>
-        <translation>不知道是否还写入了另外 %1 个。</translation>
-    </message>
-    <message>
-        <source>Undo…</source>
-        <translation>撤销…</translation>
-    </message>
-    <message>
-        <source>Resume</source>
-        <translation>继续</translation>
     </message>
     <message>
         <source>Copying: %1</source>
         <translation>正在复制：%1</translation>
     </message>
     <message>
-        <source>Copy without a TTL</source>
-        <translation>不带 TTL 复制</translation>
-    </message>
-    <message>
         <source>The new prefix must not begin with the prefix of the source.</source>
         <translation>新前缀不能以来源的前缀开头。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln key(s) within %1?</source>
-        <translation>
-            <numerusform>在 %1 内复制 %Ln 个键？</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln key(s) from v3 to v2 in %1?</source>
-        <translation>
-            <numerusform>在 %1 中将 %Ln 个键从 v3 复制到 v2？</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln key(s) from v2 to v3 in %1?</source>
-        <translation>
-            <numerusform>在 %1 中将 %Ln 个键从 v2 复制到 v3？</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln key(s) from %1 to %2?</source>
-        <translation>
-            <numerusform>将 %Ln 个键从 %1 复制到 %2？</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This overwrites more than %1.</source>
-        <translation>这将覆盖超过 %1。</translation>
     </message>
     <message>
         <source>Copy</source>
@@ -20614,80 +20525,12 @@ Not available: %2</source>
         <translation>按 %1 读取</translation>
     </message>
     <message>
-        <source>The source is empty.</source>
-        <translation>来源为空。</translation>
-    </message>
-    <message>
-        <source>No new keys</source>
-        <translation>没有新的键</translation>
-    </message>
-    <message>
-        <source>No key matches the query.</source>
-        <translation>没有与查询匹配的键。</translation>
-    </message>
-    <message>
-        <source>Nothing to copy</source>
-        <translation>没有可复制的内容</translation>
-    </message>
-    <message>
-        <source>The other keys are the same on both sides.</source>
-        <translation>其余的键在两侧相同。</translation>
-    </message>
-    <message>
-        <source>No key of this cluster matches the query.</source>
-        <translation>此集群中没有与查询匹配的键。</translation>
-    </message>
-    <message>
-        <source>No key of the snapshot matches the query.</source>
-        <translation>快照中没有与查询匹配的键。</translation>
-    </message>
-    <message>
-        <source>The keys that match in this cluster are the same in the snapshot.</source>
-        <translation>此集群中匹配的键与快照中的相同。</translation>
-    </message>
-    <message>
-        <source>The keys that match in the source are the same in the destination.</source>
-        <translation>来源中匹配的键与目标中的相同。</translation>
-    </message>
-    <message>
-        <source>The selected keys are the same on both sides.</source>
-        <translation>选中的键在两侧相同。</translation>
-    </message>
-    <message>
-        <source>Only the keys that match this query in %1 are copied: %2.</source>
-        <translation>仅复制在 %1 中与此查询匹配的键：%2。</translation>
-    </message>
-    <message>
         <source>Afterwards you are asked to delete the copied keys from %1.</source>
         <translation>之后会询问是否从 %1 删除已复制的键。</translation>
     </message>
     <message>
-        <source>The keys were copied. The originals remain, because their tab was closed.</source>
-        <translation>键已复制。原键所在的标签页已关闭，因此原键保留。</translation>
-    </message>
-    <message>
-        <source>Delete Originals…</source>
-        <translation>删除原键…</translation>
-    </message>
-    <message>
         <source>Copy Anyway</source>
         <translation>仍然复制</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>跳过</translation>
-    </message>
-    <message>
-        <source>Overwrite, skip conflicts</source>
-        <translation>覆盖，跳过冲突</translation>
-    </message>
-    <message>
-        <source>A conflict is a key that was modified after the preview or, within one cluster, after the source revision.</source>
-        <translation>冲突是指键在预览之后被修改；在同一集群内，也包括在来源修订版本之后被修改。</translation>
-    </message>
-    <message>
-        <source>Keep TTL</source>
-        <translation>保留 TTL</translation>
     </message>
     <message>
         <source>Use as Header</source>
@@ -20700,10 +20543,6 @@ Not available: %2</source>
     <message>
         <source>Snapshots are read-only. Restore keys from the cluster&apos;s tab.</source>
         <translation>快照为只读。请在集群的标签页中恢复键。</translation>
-    </message>
-    <message>
-        <source>Values are read at revision %1.</source>
-        <translation>使用修订版本 %1 的值。</translation>
     </message>
     <message>
         <source>Open the snapshot to restore these keys from.</source>
@@ -20720,14 +20559,6 @@ Not available: %2</source>
     <message>
         <source>Query This Cluster</source>
         <translation>查询此集群</translation>
-    </message>
-    <message>
-        <source>The copy was aborted. Keys already written are kept.</source>
-        <translation>复制已中止。已写入的键会保留。</translation>
-    </message>
-    <message>
-        <source>Abort</source>
-        <translation>中止</translation>
     </message>
     <message>
         <source>Last One Wins</source>
@@ -20752,20 +20583,6 @@ Not available: %2</source>
     <message>
         <source>Paste Text</source>
         <translation>粘贴文本</translation>
-    </message>
-    <message numerus="yes">
-        <source>Import %Ln key(s) into %1?</source>
-        <translation>
-            <numerusform>将 %Ln 个键导入 %1？</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This may take several transactions. You can stop, resume and undo it until this tab is closed.</source>
-        <translation>这可能需要多个事务。在关闭此标签页之前，你可以停止、继续和撤销。</translation>
-    </message>
-    <message>
-        <source>This may take several transactions. You can stop, resume and undo it.</source>
-        <translation>这可能需要多个事务。你可以停止、继续和撤销。</translation>
     </message>
     <message>
         <source>Import</source>
@@ -20835,18 +20652,6 @@ Not available: %2</source>
         <source>Only the first %1 differences are listed, so the options decide for all keys.</source>
         <translation>仅列出前 %1 项差异，因此所有键均按选项处理。</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln key(s) have no value in the file, and are left unchanged.</source>
-        <translation>
-            <numerusform>%Ln 个键在文件中没有值，保持不变。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) without this prefix are skipped.</source>
-        <translation>
-            <numerusform>将跳过 %Ln 个没有此前缀的键。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>A copy never deletes keys.</source>
         <translation>复制从不删除键。</translation>
@@ -20876,10 +20681,6 @@ Not available: %2</source>
         <translation>正在检查值。</translation>
     </message>
     <message>
-        <source>The values are too large to list</source>
-        <translation>值太大，无法列出</translation>
-    </message>
-    <message>
         <source>Import never deletes.</source>
         <translation>导入不会删除任何键。</translation>
     </message>
@@ -20887,13 +20688,138 @@ Not available: %2</source>
         <source>Choose Character Set…</source>
         <translation>选择字符集…</translation>
     </message>
+</context>
+<context>
+    <name>etcdscope::CopyText</name>
     <message>
         <source>Not writable for this user: %1.</source>
         <translation>此用户无权写入：%1。</translation>
     </message>
     <message>
+        <source>The values are too large to list</source>
+        <translation>值太大，无法列出</translation>
+    </message>
+    <message>
+        <source>Nothing to copy</source>
+        <translation>没有可复制的内容</translation>
+    </message>
+    <message>
+        <source>The other keys are the same on both sides.</source>
+        <translation>其余的键在两侧相同。</translation>
+    </message>
+    <message>
+        <source>No keys</source>
+        <translation>没有键</translation>
+    </message>
+    <message>
+        <source>No key of this cluster matches the query.</source>
+        <translation>此集群中没有与查询匹配的键。</translation>
+    </message>
+    <message>
+        <source>No key of the snapshot matches the query.</source>
+        <translation>快照中没有与查询匹配的键。</translation>
+    </message>
+    <message>
+        <source>No key matches the query.</source>
+        <translation>没有与查询匹配的键。</translation>
+    </message>
+    <message>
+        <source>The source is empty.</source>
+        <translation>来源为空。</translation>
+    </message>
+    <message>
+        <source>The source has no key with this prefix.</source>
+        <translation>来源中没有带此前缀的键。</translation>
+    </message>
+    <message>
+        <source>No new keys</source>
+        <translation>没有新的键</translation>
+    </message>
+    <message>
+        <source>No differences</source>
+        <translation>没有差异</translation>
+    </message>
+    <message>
+        <source>The keys that match in this cluster are the same in the snapshot.</source>
+        <translation>此集群中匹配的键与快照中的相同。</translation>
+    </message>
+    <message>
+        <source>The keys that match in the source are the same in the destination.</source>
+        <translation>来源中匹配的键与目标中的相同。</translation>
+    </message>
+    <message>
+        <source>The selected keys are the same on both sides.</source>
+        <translation>选中的键在两侧相同。</translation>
+    </message>
+    <message>
+        <source>The destination has every key of the source, with the same value.</source>
+        <translation>目标中已有来源的所有键，且值相同。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) have no value in the file, and are left unchanged.</source>
+        <translation>
+            <numerusform>%Ln 个键在文件中没有值，保持不变。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) without this prefix are skipped.</source>
+        <translation>
+            <numerusform>将跳过 %Ln 个没有此前缀的键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Import %Ln key(s) into %1?</source>
+        <translation>
+            <numerusform>将 %Ln 个键导入 %1？</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) within %1?</source>
+        <translation>
+            <numerusform>在 %1 内复制 %Ln 个键？</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from v3 to v2 in %1?</source>
+        <translation>
+            <numerusform>在 %1 中将 %Ln 个键从 v3 复制到 v2？</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from v2 to v3 in %1?</source>
+        <translation>
+            <numerusform>在 %1 中将 %Ln 个键从 v2 复制到 v3？</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln key(s) from %1 to %2?</source>
+        <translation>
+            <numerusform>将 %Ln 个键从 %1 复制到 %2？</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Values are read at revision %1.</source>
+        <translation>使用修订版本 %1 的值。</translation>
+    </message>
+    <message>
+        <source>Only the keys that match this query in %1 are copied: %2.</source>
+        <translation>仅复制在 %1 中与此查询匹配的键：%2。</translation>
+    </message>
+    <message>
         <source>Will be applied in one transaction.</source>
         <translation>将在一个事务中应用。</translation>
+    </message>
+    <message>
+        <source>This may take several transactions. You can stop, resume and undo it until this tab is closed.</source>
+        <translation>这可能需要多个事务。在关闭此标签页之前，你可以停止、继续和撤销。</translation>
+    </message>
+    <message>
+        <source>This may take several transactions. You can stop, resume and undo it.</source>
+        <translation>这可能需要多个事务。你可以停止、继续和撤销。</translation>
+    </message>
+    <message>
+        <source>This overwrites more than %1.</source>
+        <translation>这将覆盖超过 %1。</translation>
     </message>
 </context>
 <context>
@@ -20905,6 +20831,37 @@ Not available: %2</source>
     <message>
         <source>Value as certificate</source>
         <translation>以证书显示的值</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::CurrentCopy</name>
+    <message>
+        <source>Resume</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Abort</source>
+        <translation>中止</translation>
+    </message>
+    <message>
+        <source>The copy was aborted. Keys already written are kept.</source>
+        <translation>复制已中止。已写入的键会保留。</translation>
+    </message>
+    <message>
+        <source>It is unknown whether %1 more were written.</source>
+        <translation>不知道是否还写入了另外 %1 个。</translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>撤销…</translation>
+    </message>
+    <message>
+        <source>The keys were copied. The originals remain, because their tab was closed.</source>
+        <translation>键已复制。原键所在的标签页已关闭，因此原键保留。</translation>
+    </message>
+    <message>
+        <source>Delete Originals…</source>
+        <translation>删除原键…</translation>
     </message>
 </context>
 <context>
@@ -22094,6 +22051,17 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::EventMarks</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>还有 %1 项</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::EventModel</name>
     <message>
         <source>created</source>
@@ -22344,6 +22312,33 @@ Not available: %2</source>
     <message>
         <source>Go to key</source>
         <translation>转到键</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ExpiryFields</name>
+    <message>
+        <source>Lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>Lease ID</source>
+        <translation>租约 ID</translation>
+    </message>
+    <message>
+        <source>Lease ID as shown by etcdctl (hexadecimal). The key is deleted when the lease expires.</source>
+        <translation>etcdctl 显示的租约 ID（十六进制）。租约过期时此键将被删除。</translation>
+    </message>
+    <message>
+        <source>&amp;TTL:</source>
+        <translation>&amp;TTL：</translation>
+    </message>
+    <message>
+        <source>or &amp;lease:</source>
+        <translation>或租约(&amp;L)：</translation>
+    </message>
+    <message>
+        <source>Enter a TTL or a lease, not both. A TTL grants a new lease.</source>
+        <translation>TTL 和租约只能填一个。填写 TTL 会创建新租约。</translation>
     </message>
 </context>
 <context>
@@ -22986,6 +22981,61 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::FocusActions</name>
+    <message>
+        <source>&amp;Undo</source>
+        <translation>撤销(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Redo</source>
+        <translation>重做(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Undo %1</source>
+        <translation>撤销%1(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Redo %1</source>
+        <translation>重做%1(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
+    </message>
+    <message>
+        <source>Cu&amp;t</source>
+        <translation>剪切(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>复制(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Paste</source>
+        <translation>粘贴(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Select &amp;All</source>
+        <translation>全选(&amp;A)</translation>
+    </message>
+    <message>
+        <source>No text is being edited.</source>
+        <translation>没有正在编辑的文本。</translation>
+    </message>
+    <message>
+        <source>Typing</source>
+        <translation>输入</translation>
+    </message>
+    <message>
+        <source>There is nothing to undo.</source>
+        <translation>没有可撤销的操作。</translation>
+    </message>
+    <message>
+        <source>There is nothing to redo.</source>
+        <translation>没有可重做的操作。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::FolderChangeSource</name>
     <message>
         <source>The v2 API has no history. These are the changes that this tab has seen.</source>
@@ -23533,6 +23583,29 @@ Not available: %2</source>
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HashMessage</name>
+    <message>
+        <source>The hashes of whole databases can differ in a healthy cluster.</source>
+        <translation>即使集群健康，整个数据库的哈希也可能不同。</translation>
+    </message>
+    <message>
+        <source>Not every member returned its hash. %1</source>
+        <translation>部分成员未返回哈希。%1</translation>
+    </message>
+    <message>
+        <source>Comparing hashes requires signing in to %1, which this connection does not include.</source>
+        <translation>比较哈希需要登录 %1，而此连接不包含这些地址。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>Sign In There</source>
+        <translation>登录该地址</translation>
     </message>
 </context>
 <context>
@@ -24780,26 +24853,6 @@ Not available: %2</source>
         <translation>请申请能读取这些键的角色，然后重新加载（F5）。</translation>
     </message>
     <message>
-        <source>The search is not complete.</source>
-        <translation>搜索尚未完成。</translation>
-    </message>
-    <message>
-        <source>Select at most %1 rows, or all of them.</source>
-        <translation>请最多选择 %1 行，或全选。</translation>
-    </message>
-    <message>
-        <source>Nothing was copied: some keys are not loaded. Export the results instead.</source>
-        <translation>未复制任何内容：部分键尚未加载。请改为导出结果。</translation>
-    </message>
-    <message>
-        <source>Invalid regular expression.</source>
-        <translation>正则表达式无效。</translation>
-    </message>
-    <message>
-        <source>Only groups are selected. Expand them and select their keys.</source>
-        <translation>只选中了分组。请展开分组并选择其中的键。</translation>
-    </message>
-    <message>
         <source>Matching keys</source>
         <translation>匹配的键</translation>
     </message>
@@ -25747,6 +25800,57 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::KeyCreation</name>
+    <message>
+        <source>Nothing was written: this key already exists, at %1. Your text is kept.</source>
+        <translation>此键已存在（%1）。未写入任何内容，你的文本仍保留。</translation>
+    </message>
+    <message>
+        <source>A key with this name already exists.</source>
+        <translation>已存在同名的键。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: another client created and deleted this key. Your text is kept.</source>
+        <translation>未写入：其他客户端创建又删除了此键。你的文本仍保留。</translation>
+    </message>
+    <message>
+        <source>Open Existing Key</source>
+        <translation>打开现有的键</translation>
+    </message>
+    <message>
+        <source>Nothing was written: lease %1 does not exist. Enter a TTL instead.</source>
+        <translation>未写入：租约 %1 不存在。请改填 TTL。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: this user may not read the key. Writing without checking overwrites any existing value.</source>
+        <translation>未写入：此用户无权读取该键。不经检查写入会覆盖已有的值。</translation>
+    </message>
+    <message>
+        <source>Write Without Checking</source>
+        <translation>不检查直接写入</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, so the value may or may not be saved. This user may not read the key to check.</source>
+        <translation>集群未响应，值可能已保存，也可能没有。此用户无权读取该键，无法核实。</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, so the key may exist now. Retrying is safe: an existing key is never overwritten.</source>
+        <translation>集群未响应，此键可能已经创建。重试是安全的：绝不会覆盖已有的键。</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer. No key with this value exists yet, but a retry may create two.</source>
+        <translation>集群未响应。目前还没有含此值的键，但重试可能会创建出两个。</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, but “%1” now has this value and is probably yours. A retry creates another key.</source>
+        <translation>集群未响应，但“%1”现在是这个值，很可能就是你创建的。重试会再创建一个键。</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>打开键</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::KeyFacts</name>
     <message>
         <source>version %1</source>
@@ -25881,6 +25985,47 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::KeyForms</name>
+    <message>
+        <source>Continue</source>
+        <translation>继续</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) staged. Keys created from now on are not included.</source>
+        <translation>
+            <numerusform>已暂存 %Ln 项变更。此后创建的键不包含在内。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyHeader</name>
+    <message>
+        <source>Key actions</source>
+        <translation>键操作</translation>
+    </message>
+    <message>
+        <source>loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>not loaded</source>
+        <translation>未加载</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <comment>of a key that is gone</comment>
+        <translation>已过期</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>new key</source>
+        <translation>新键</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::KeyLabel</name>
     <message>
         <source>Key %1</source>
@@ -25982,7 +26127,47 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::KeyPage</name>
+    <name>etcdscope::KeyNotice</name>
+    <message>
+        <source>Loading value…</source>
+        <translation>正在加载值…</translation>
+    </message>
+    <message>
+        <source>Search WAL</source>
+        <translation>在 WAL 中查找</translation>
+    </message>
+    <message>
+        <source>Key expired</source>
+        <translation>键已过期</translation>
+    </message>
+    <message>
+        <source>At %1.</source>
+        <translation>发生于%1。</translation>
+    </message>
+    <message>
+        <source>Recreate…</source>
+        <translation>重新创建…</translation>
+    </message>
+    <message>
+        <source>Lease ended</source>
+        <translation>租约已结束</translation>
+    </message>
+    <message>
+        <source>The key was deleted at %1. Its lease has expired or was revoked.</source>
+        <translation>该键已于 %1 被删除。其租约已过期或被撤销。</translation>
+    </message>
+    <message>
+        <source>Key deleted</source>
+        <translation>键已删除</translation>
+    </message>
+    <message>
+        <source>Key not found</source>
+        <translation>未找到键</translation>
+    </message>
+    <message>
+        <source>Key does not exist</source>
+        <translation>键不存在</translation>
+    </message>
     <message>
         <source>Not found in %1 at %2.</source>
         <translation>在 %1 中未找到（%2）。</translation>
@@ -25992,26 +26177,32 @@ Not available: %2</source>
         <translation>创建键…</translation>
     </message>
     <message>
+        <source>No read permission</source>
+        <translation>无读权限</translation>
+    </message>
+    <message>
+        <source>With write permission, you can still set a new value.</source>
+        <translation>如有写权限，仍可写入新值。</translation>
+    </message>
+    <message>
+        <source>Write Value…</source>
+        <translation>写入值…</translation>
+    </message>
+    <message>
         <source>The value could not be loaded</source>
         <translation>无法加载值</translation>
     </message>
     <message>
-        <source>loading…</source>
-        <translation>正在加载…</translation>
+        <source>Retry</source>
+        <translation>重试</translation>
     </message>
     <message>
-        <source>expired</source>
-        <comment>of a key that is gone</comment>
-        <translation>已过期</translation>
+        <source>Similar names:</source>
+        <translation>相似的名称：</translation>
     </message>
-    <message>
-        <source>deleted</source>
-        <translation>已删除</translation>
-    </message>
-    <message>
-        <source>not loaded</source>
-        <translation>未加载</translation>
-    </message>
+</context>
+<context>
+    <name>etcdscope::KeyPage</name>
     <message>
         <source>The key is being saved.</source>
         <translation>正在保存此键。</translation>
@@ -26033,34 +26224,6 @@ Not available: %2</source>
         <translation>没有打开的值。</translation>
     </message>
     <message>
-        <source>new key</source>
-        <translation>新键</translation>
-    </message>
-    <message>
-        <source>Loading value…</source>
-        <translation>正在加载值…</translation>
-    </message>
-    <message>
-        <source>Search WAL</source>
-        <translation>在 WAL 中查找</translation>
-    </message>
-    <message>
-        <source>Recreate…</source>
-        <translation>重新创建…</translation>
-    </message>
-    <message>
-        <source>With write permission, you can still set a new value.</source>
-        <translation>如有写权限，仍可写入新值。</translation>
-    </message>
-    <message>
-        <source>Write Value…</source>
-        <translation>写入值…</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>重试</translation>
-    </message>
-    <message>
         <source>Updated to %1 by another client</source>
         <translation>已被其他客户端更新到%1</translation>
     </message>
@@ -26073,36 +26236,8 @@ Not available: %2</source>
         <translation>替换暂存的变更</translation>
     </message>
     <message>
-        <source>Key expired</source>
-        <translation>键已过期</translation>
-    </message>
-    <message>
-        <source>Key deleted</source>
-        <translation>键已删除</translation>
-    </message>
-    <message>
-        <source>Key not found</source>
-        <translation>未找到键</translation>
-    </message>
-    <message>
-        <source>Key does not exist</source>
-        <translation>键不存在</translation>
-    </message>
-    <message>
-        <source>No read permission</source>
-        <translation>无读权限</translation>
-    </message>
-    <message>
         <source>No key is open.</source>
         <translation>没有打开的键。</translation>
-    </message>
-    <message>
-        <source>Lease ended</source>
-        <translation>租约已结束</translation>
-    </message>
-    <message>
-        <source>The key was deleted at %1. Its lease has expired or was revoked.</source>
-        <translation>该键已于 %1 被删除。其租约已过期或被撤销。</translation>
     </message>
     <message>
         <source>Nothing was deleted. %1</source>
@@ -26112,25 +26247,9 @@ Not available: %2</source>
         <source>Nothing was written. %1</source>
         <translation>未写入任何内容。%1</translation>
     </message>
-    <message>
-        <source>At %1.</source>
-        <translation>发生于%1。</translation>
-    </message>
-    <message>
-        <source>Similar names:</source>
-        <translation>相似的名称：</translation>
-    </message>
-    <message>
-        <source>Key actions</source>
-        <translation>键操作</translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::KeyPanel</name>
-    <message>
-        <source>Continue</source>
-        <translation>继续</translation>
-    </message>
     <message>
         <source>No key selected</source>
         <translation>未选择键</translation>
@@ -26150,12 +26269,6 @@ Not available: %2</source>
     <message>
         <source>You can copy, rename or delete them together.</source>
         <translation>可以一起复制、重命名或删除。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln change(s) staged. Keys created from now on are not included.</source>
-        <translation>
-            <numerusform>已暂存 %Ln 项变更。此后创建的键不包含在内。</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -27124,6 +27237,29 @@ Not available: %2</source>
     <message>
         <source>Back to List</source>
         <translation>返回列表</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ListedResults</name>
+    <message>
+        <source>Select at most %1 rows, or all of them.</source>
+        <translation>请最多选择 %1 行，或全选。</translation>
+    </message>
+    <message>
+        <source>Only groups are selected. Expand them and select their keys.</source>
+        <translation>只选中了分组。请展开分组并选择其中的键。</translation>
+    </message>
+    <message>
+        <source>The search is not complete.</source>
+        <translation>搜索尚未完成。</translation>
+    </message>
+    <message>
+        <source>Invalid regular expression.</source>
+        <translation>正则表达式无效。</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: some keys are not loaded. Export the results instead.</source>
+        <translation>未复制任何内容：部分键尚未加载。请改为导出结果。</translation>
     </message>
 </context>
 <context>
@@ -28141,15 +28277,7 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::MainWindow</name>
-    <message>
-        <source>File</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>Help</source>
-        <translation>帮助</translation>
-    </message>
+    <name>etcdscope::MainMenus</name>
     <message>
         <source>&amp;File</source>
         <translation>文件(&amp;F)</translation>
@@ -28163,6 +28291,11 @@ Not available: %2</source>
         <translation>视图(&amp;V)</translation>
     </message>
     <message>
+        <source>&amp;Go</source>
+        <comment>the menu</comment>
+        <translation>转到(&amp;G)</translation>
+    </message>
+    <message>
         <source>&amp;Key</source>
         <translation>键(&amp;K)</translation>
     </message>
@@ -28173,6 +28306,17 @@ Not available: %2</source>
     <message>
         <source>&amp;Help</source>
         <translation>帮助(&amp;H)</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::MainWindow</name>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>帮助</translation>
     </message>
     <message>
         <source>&amp;Open Connection…</source>
@@ -28193,42 +28337,6 @@ Not available: %2</source>
     <message>
         <source>Edit</source>
         <translation>编辑</translation>
-    </message>
-    <message>
-        <source>&amp;Undo</source>
-        <translation>撤销(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Redo</source>
-        <translation>重做(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Cu&amp;t</source>
-        <translation>剪切(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Copy</source>
-        <translation>复制(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Paste</source>
-        <translation>粘贴(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Select &amp;All</source>
-        <translation>全选(&amp;A)</translation>
-    </message>
-    <message>
-        <source>There is nothing to undo.</source>
-        <translation>没有可撤销的操作。</translation>
-    </message>
-    <message>
-        <source>There is nothing to redo.</source>
-        <translation>没有可重做的操作。</translation>
-    </message>
-    <message>
-        <source>No text is being edited.</source>
-        <translation>没有正在编辑的文本。</translation>
     </message>
     <message>
         <source>View</source>
@@ -28271,16 +28379,6 @@ Not available: %2</source>
         <translation>会话</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <comment>a session and its state</comment>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Close %1</source>
-        <comment>a tab</comment>
-        <translation>关闭 %1</translation>
-    </message>
-    <message>
         <source>%1 - Etcdscope</source>
         <comment>a session</comment>
         <translation>%1 - Etcdscope</translation>
@@ -28289,10 +28387,6 @@ Not available: %2</source>
         <source>Start</source>
         <comment>the tab of the start page</comment>
         <translation>开始</translation>
-    </message>
-    <message>
-        <source>Signed out</source>
-        <translation>已退出登录</translation>
     </message>
     <message>
         <source>Open &amp;File…</source>
@@ -28311,11 +28405,6 @@ Not available: %2</source>
         <translation>新建连接(&amp;N)…</translation>
     </message>
     <message>
-        <source>&amp;Go</source>
-        <comment>the menu</comment>
-        <translation>转到(&amp;G)</translation>
-    </message>
-    <message>
         <source>Close Connec&amp;tion</source>
         <translation>关闭连接(&amp;T)</translation>
     </message>
@@ -28324,20 +28413,8 @@ Not available: %2</source>
         <translation>关闭标签页</translation>
     </message>
     <message>
-        <source>&amp;Undo %1</source>
-        <translation>撤销%1(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Redo %1</source>
-        <translation>重做%1(&amp;R)</translation>
-    </message>
-    <message>
         <source>&amp;Close</source>
         <translation>关闭(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Typing</source>
-        <translation>输入</translation>
     </message>
 </context>
 <context>
@@ -29154,6 +29231,73 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::MemberTools</name>
+    <message>
+        <source>Leadership transferred</source>
+        <translation>Leader 已转移</translation>
+    </message>
+    <message>
+        <source>Membership updated</source>
+        <translation>成员已变更</translation>
+    </message>
+    <message>
+        <source>To protect quorum, etcd requires the voting members to be connected for five seconds first.</source>
+        <translation>为保护法定人数，etcd 要求投票成员先保持连接五秒。</translation>
+    </message>
+    <message>
+        <source>Outcome unknown: the member list does not show the change, but it may have been applied or may still be. %1</source>
+        <translation>结果未知：成员列表中看不到此变更，但它可能已经生效，也可能稍后生效。%1</translation>
+    </message>
+    <message>
+        <source>Nothing was changed. %1</source>
+        <translation>未做任何更改。%1</translation>
+    </message>
+    <message>
+        <source>The v2 API cannot do this.</source>
+        <translation>v2 API 不支持此操作。</translation>
+    </message>
+    <message>
+        <source>Select a member on the Cluster page first.</source>
+        <translation>请先在“集群”页面选择成员。</translation>
+    </message>
+    <message>
+        <source>Open the Cluster page first.</source>
+        <translation>请先打开“集群”页面。</translation>
+    </message>
+    <message>
+        <source>The member list is unavailable.</source>
+        <translation>成员列表不可用。</translation>
+    </message>
+    <message>
+        <source>All endpoints of this tab are unreachable.</source>
+        <translation>本标签页的端点均无法访问。</translation>
+    </message>
+    <message>
+        <source>Without a leader, the members cannot be changed.</source>
+        <translation>没有 Leader 时无法变更成员。</translation>
+    </message>
+    <message>
+        <source>Waiting for the members to answer.</source>
+        <translation>正在等待成员响应。</translation>
+    </message>
+    <message>
+        <source>There is no other voting member.</source>
+        <translation>没有其他投票成员。</translation>
+    </message>
+    <message>
+        <source>Only a learner can be promoted.</source>
+        <translation>只有 Learner 可以提升。</translation>
+    </message>
+    <message>
+        <source>This needs etcd 3.4 or newer.</source>
+        <translation>需要 etcd 3.4 或更高版本。</translation>
+    </message>
+    <message>
+        <source>Remove the learner, and add a new one.</source>
+        <translation>请移除该 Learner，再添加一个新的。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::MessageBar</name>
     <message>
         <source>Close (Esc)</source>
@@ -29589,24 +29733,12 @@ Not available: %2</source>
         <translation>目录</translation>
     </message>
     <message>
-        <source>Lease</source>
-        <translation>租约</translation>
-    </message>
-    <message>
-        <source>Lease ID as shown by etcdctl (hexadecimal). The key is deleted when the lease expires.</source>
-        <translation>etcdctl 显示的租约 ID（十六进制）。租约过期时此键将被删除。</translation>
-    </message>
-    <message>
         <source>&amp;Load Value from File…</source>
         <translation>从文件加载值(&amp;L)…</translation>
     </message>
     <message>
         <source>T&amp;ype:</source>
         <translation>类型(&amp;Y)：</translation>
-    </message>
-    <message>
-        <source>&amp;TTL:</source>
-        <translation>&amp;TTL：</translation>
     </message>
     <message>
         <source>New directory</source>
@@ -29630,26 +29762,6 @@ Not available: %2</source>
         <translation>将创建的键：%1</translation>
     </message>
     <message>
-        <source>A key with this name already exists.</source>
-        <translation>已存在同名的键。</translation>
-    </message>
-    <message>
-        <source>Open Existing Key</source>
-        <translation>打开现有的键</translation>
-    </message>
-    <message>
-        <source>Write Without Checking</source>
-        <translation>不检查直接写入</translation>
-    </message>
-    <message>
-        <source>The cluster did not answer, so the value may or may not be saved. This user may not read the key to check.</source>
-        <translation>集群未响应，值可能已保存，也可能没有。此用户无权读取该键，无法核实。</translation>
-    </message>
-    <message>
-        <source>Open Key</source>
-        <translation>打开键</translation>
-    </message>
-    <message>
         <source>The value for your new key is kept.</source>
         <translation>新键的值仍保留。</translation>
     </message>
@@ -29670,48 +29782,8 @@ Not available: %2</source>
         <translation>仍然创建</translation>
     </message>
     <message>
-        <source>Lease ID</source>
-        <translation>租约 ID</translation>
-    </message>
-    <message>
-        <source>or &amp;lease:</source>
-        <translation>或租约(&amp;L)：</translation>
-    </message>
-    <message>
         <source>You have an unfinished new key. Rename it to “%1”?</source>
         <translation>你有一个未完成的新键。要改名为“%1”吗？</translation>
-    </message>
-    <message>
-        <source>Enter a TTL or a lease, not both. A TTL grants a new lease.</source>
-        <translation>TTL 和租约只能填一个。填写 TTL 会创建新租约。</translation>
-    </message>
-    <message>
-        <source>Nothing was written: this key already exists, at %1. Your text is kept.</source>
-        <translation>此键已存在（%1）。未写入任何内容，你的文本仍保留。</translation>
-    </message>
-    <message>
-        <source>Nothing was written: another client created and deleted this key. Your text is kept.</source>
-        <translation>未写入：其他客户端创建又删除了此键。你的文本仍保留。</translation>
-    </message>
-    <message>
-        <source>Nothing was written: lease %1 does not exist. Enter a TTL instead.</source>
-        <translation>未写入：租约 %1 不存在。请改填 TTL。</translation>
-    </message>
-    <message>
-        <source>Nothing was written: this user may not read the key. Writing without checking overwrites any existing value.</source>
-        <translation>未写入：此用户无权读取该键。不经检查写入会覆盖已有的值。</translation>
-    </message>
-    <message>
-        <source>The cluster did not answer, so the key may exist now. Retrying is safe: an existing key is never overwritten.</source>
-        <translation>集群未响应，此键可能已经创建。重试是安全的：绝不会覆盖已有的键。</translation>
-    </message>
-    <message>
-        <source>The cluster did not answer. No key with this value exists yet, but a retry may create two.</source>
-        <translation>集群未响应。目前还没有含此值的键，但重试可能会创建出两个。</translation>
-    </message>
-    <message>
-        <source>The cluster did not answer, but “%1” now has this value and is probably yours. A retry creates another key.</source>
-        <translation>集群未响应，但“%1”现在是这个值，很可能就是你创建的。重试会再创建一个键。</translation>
     </message>
     <message>
         <source>This key already has a staged change or an unsaved edit. Your text is kept.</source>
@@ -30963,6 +31035,23 @@ Not available: %2</source>
     <message>
         <source>Advanced</source>
         <translation>高级</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ProfileResolver</name>
+    <message>
+        <source>The endpoints of %1 could not be found. %2</source>
+        <comment>a connection, why</comment>
+        <translation>找不到 %1 的端点。%2</translation>
+    </message>
+    <message>
+        <source>Nothing was sent because the cluster may use TLS. If it does not, set “Encrypted” to “Never (http)” in the connection.</source>
+        <translation>集群可能使用 TLS，因此未发送任何内容。如果并未使用，请在连接中将“加密”设为“从不（http）”。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be opened. %2</source>
+        <comment>a connection, why</comment>
+        <translation>无法打开 %1。%2</translation>
     </message>
 </context>
 <context>
@@ -34228,6 +34317,23 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::SessionTabs</name>
+    <message>
+        <source>Signed out</source>
+        <translation>已退出登录</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a session and its state</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Close %1</source>
+        <comment>a tab</comment>
+        <translation>关闭 %1</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::SessionView</name>
     <message>
         <source>This connection is already saved.</source>
@@ -36668,11 +36774,7 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::TimelineCharts</name>
-    <message>
-        <source>Charts and events over time</source>
-        <translation>随时间变化的图表和事件</translation>
-    </message>
+    <name>etcdscope::TimelineChartRow</name>
     <message>
         <source>highest</source>
         <translation>最高值</translation>
@@ -36685,6 +36787,26 @@ Not available: %2</source>
         <source>of %1</source>
         <comment>a member</comment>
         <translation>来自 %1</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <comment>a time</comment>
+        <translation>于 %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>quota %1</source>
+        <translation>配额 %1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TimelineCharts</name>
+    <message>
+        <source>Charts and events over time</source>
+        <translation>随时间变化的图表和事件</translation>
     </message>
     <message>
         <source>From %1 to %2</source>
@@ -36703,16 +36825,8 @@ Not available: %2</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>%1 more</source>
-        <translation>还有 %1 项</translation>
-    </message>
-    <message>
         <source>not recorded</source>
         <translation>未记录</translation>
-    </message>
-    <message>
-        <source>quota %1</source>
-        <translation>配额 %1</translation>
     </message>
     <message>
         <source>Events</source>
@@ -36721,11 +36835,6 @@ Not available: %2</source>
     <message>
         <source>now</source>
         <translation>现在</translation>
-    </message>
-    <message>
-        <source>at %1</source>
-        <comment>a time</comment>
-        <translation>于 %1</translation>
     </message>
     <message>
         <source>Logs only from %1 to %2</source>
@@ -38365,14 +38474,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ValueEditor</name>
     <message>
-        <source>Value as text</source>
-        <translation>值的文本形式</translation>
-    </message>
-    <message>
-        <source>Content</source>
-        <translation>内容</translation>
-    </message>
-    <message>
         <source>Value as formatted %1</source>
         <translation>格式化为 %1 的值</translation>
     </message>
@@ -38383,14 +38484,6 @@ Not available: %2</source>
     <message>
         <source>loading %1 %</source>
         <translation>正在加载 %1%</translation>
-    </message>
-    <message>
-        <source>Image</source>
-        <translation>图片</translation>
-    </message>
-    <message>
-        <source>Certificate</source>
-        <translation>证书</translation>
     </message>
     <message>
         <source>The value is not shown as text.</source>
@@ -38407,10 +38500,6 @@ Not available: %2</source>
     <message>
         <source>Expand JSON in Strings</source>
         <translation>展开字符串中的 JSON</translation>
-    </message>
-    <message>
-        <source>Masked value</source>
-        <translation>已遮盖的值</translation>
     </message>
     <message>
         <source>Show the secret first.</source>
@@ -38439,14 +38528,6 @@ Not available: %2</source>
     <message>
         <source>This view is read-only. Edit the value in Text or Hex.</source>
         <translation>此视图为只读。请在“文本”或“十六进制”中编辑该值。</translation>
-    </message>
-    <message>
-        <source>Format</source>
-        <translation>格式</translation>
-    </message>
-    <message>
-        <source>Read as %1</source>
-        <translation>按 %1 读取</translation>
     </message>
     <message>
         <source>Nothing was pasted: the text does not fit this value&apos;s format. To edit the value, choose Show Secret.</source>
@@ -38927,6 +39008,17 @@ Not available: %2</source>
         <translation>
             <numerusform>%n 条说明</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ViewerStack</name>
+    <message>
+        <source>Value as text</source>
+        <translation>值的文本形式</translation>
+    </message>
+    <message>
+        <source>Masked value</source>
+        <translation>已遮盖的值</translation>
     </message>
 </context>
 <context>
