@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/edit/review/comparepage.h"
 
-#include "core/base/async/background.h"
 #include "core/base/async/onworker.h"
 #include "core/base/printable.h"
 #include "core/edit/writes/keyspace.h"
@@ -71,12 +70,16 @@ void swapColours(ReviewRows &rows)
     }
 }
 
-KeyComparison compareValues(const ValuePair &pair, bool showsSecret, bool isRightOlder)
+KeyComparison compareValues(const ValuePair &pair, bool showsSecret, bool isRightOlder, const StopToken &stop)
 {
     constexpr qsizetype mostRows = 2'000;
     const auto &values = pair.values;
     const Difference plain = pair.difference();
+    if (stop.isStopped())
+        return {};
     const std::optional<Difference> covered = maskedDifference(plain, pair);
+    if (stop.isStopped())
+        return {};
     const Difference difference = covered && !showsSecret ? *covered : plain;
     KeyComparison compared{
         values[0] == values[1] ? ComparePage::tr("The values are identical, byte for byte.")
@@ -278,7 +281,7 @@ bool ComparePage::isRightOlder() const
 void ComparePage::compare()
 {
     m_taking.cancel();
-    m_isStale = std::exchange(m_isComparing, true);
+    m_isStale = m_comparing.isActive();
     if (m_isStale)
         return;
     m_pair = {};
@@ -296,14 +299,11 @@ void ComparePage::compare()
                                       .encoding;
         }
     }
-    updateTaking();
-    inBackground(
+    m_comparing = onWorker(
         this,
-        [pair = m_pair, shows = m_secret->showsValues(), isRightOlder = isRightOlder()] {
-            return compareValues(pair, shows, isRightOlder);
-        },
+        [pair = m_pair, shows = m_secret->showsValues(), isRightOlder = isRightOlder()](
+            const StopToken &stop) { return compareValues(pair, shows, isRightOlder, stop); },
         [this](const KeyComparison &compared) {
-            m_isComparing = false;
             if (m_isStale)
                 return compare();
             m_secret->setVisible(compared.hasSecret);
@@ -323,6 +323,7 @@ void ComparePage::compare()
             if (!std::exchange(m_wantsChange, !m_sides[0].isRead || !m_sides[1].isRead))
                 m_sides[0].rows->verticalScrollBar()->setValue(scroll);
         });
+    updateTaking();
 }
 
 void ComparePage::showEvent(QShowEvent *)
@@ -437,7 +438,7 @@ QString ComparePage::objectionTo(size_t target) const
     const Side &from = m_sides[1 - target];
     const bool hasBothSides = to.isRead && from.isRead && keysOf(to) && keysOf(from);
     const bool sidesDiffer = !m_changes.isEmpty() || to.value().has_value() != from.value().has_value();
-    if (!hasBothSides || m_isComparing || !sidesDiffer)
+    if (!hasBothSides || m_comparing.isActive() || !sidesDiffer)
         return tr("There is no change to copy.");
     if (!keysOf(to)->store().features().changes)
         return unchangeableText();

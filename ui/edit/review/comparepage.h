@@ -118,7 +118,7 @@ private:
     LineRange m_chosen;         // of m_changes
     Call<void> m_taking;
     bool m_wantsChange = true; // the next comparison scrolls to the chosen change
-    bool m_isComparing = false;
+    Call<void> m_comparing;
     bool m_isStale = false; // a side has changed since
 };
 
