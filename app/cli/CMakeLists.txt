@@ -71,6 +71,7 @@ etcdscope_module(
   core/text
   core/values/content
   core/values/preferences
+  core/values/validation
   core/store
   core/client/net
   core/client/snapshot
