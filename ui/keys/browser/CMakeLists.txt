@@ -39,6 +39,8 @@ etcdscope_module(
   results/resultscope.h
   results/resulttable.cpp
   results/resulttable.h
+  searchentry.cpp
+  searchentry.h
   search/conditionsearch.cpp
   search/conditionsearch.h
   search/exactrow.cpp
@@ -49,8 +51,6 @@ etcdscope_module(
   search/resultcolumns.h
   search/searchbar.cpp
   search/searchbar.h
-  search/searchentry.cpp
-  search/searchentry.h
   search/searchnote.cpp
   search/searchnote.h
   treeupdater.cpp

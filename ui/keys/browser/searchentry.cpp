@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keys/browser/search/searchentry.h"
+#include "ui/keys/browser/searchentry.h"
 
 #include "core/base/printable.h"
 #include "core/edit/writes/keyspace.h"
