@@ -15,7 +15,8 @@ namespace etcdscope {
 /// totals, and the problems of their values. Sorting and validating run on workers. A new survey or new
 /// choices cancel that work, and so does destroying the preview. CopyPage owns one.
 ///
-/// The order is: setSurvey(), keysListed(), and then setChoices() whenever the user checks other keys.
+/// Call setSurvey() and setChoices(). Call setChoices() again after keysListed(), and whenever the choices
+/// change.
 class CopyPreview final : public QObject
 {
     Q_OBJECT

@@ -11,8 +11,8 @@
 namespace etcdscope {
 
 /// Says which changes are recent, so that views can highlight them and let them fade. A change is recent for
-/// up to one and a half seconds. A LiveFeed owns this object, which listens to its batches of changes. No
-/// timer runs once all changes have faded.
+/// up to one and a half seconds. A LiveFeed owns this object, and calls startFading() after each batch of
+/// changes. No timer runs once all changes have faded.
 class RecentChanges final : public QObject
 {
     Q_OBJECT

@@ -46,7 +46,9 @@ public:
     [[nodiscard]] TimelineChart::Kind kind() const { return m_chart->kind; }
     /// Whether the quota is drawn, with its label.
     [[nodiscard]] bool showsLimit() const { return m_scale.showsLimit(); }
-    /// The value of the selected event's member, or else of the highest line.
+    /// The value at the cursor's time. Without a time, it is the newest value of a live line chart, and
+    /// otherwise the peak. It comes from the selected event's member, or else from the line with the highest
+    /// peak. If that line has no sample there, and in a bar chart, it is the highest value of any line.
     [[nodiscard]] Readout readoutAt(const Cursor &cursor) const;
     /// One line of text for each member's value at `time`. Empty if the chart has only one line.
     [[nodiscard]] QStringList toolTipAt(qint64 time) const;

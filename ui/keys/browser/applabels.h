@@ -14,8 +14,8 @@ namespace etcdscope {
 class KeySpace;
 class KeyTreeView;
 
-/// Names the apps behind their folders in a tree, and looks for more apps above the row that the user stays
-/// on. A KeyBrowser owns it.
+/// Shows an app's name after the name of its folder in a tree. When the user stays on a row, it looks for
+/// more apps in the folders that contain that row. A KeyBrowser owns it.
 class AppLabels final : public QObject
 {
     Q_OBJECT

@@ -23,6 +23,7 @@ class SearchResults;
 /// Enter opens the key or folder that the text names, runs a condition, or opens the first match. The row
 /// below the field offers the typed name. F3 steps through the matches, even after a match was opened and the
 /// search has closed. A key press that comes before the search has an answer waits for resume().
+/// It connects to SearchBar::entered() itself. For F3, the owner calls step().
 class SearchEntry final : public QObject
 {
     Q_OBJECT

@@ -29,7 +29,7 @@ public:
     void focusTimeToLive();
 
     [[nodiscard]] TimeToLive timeToLive() const;
-    /// Detaches if the field is empty or invalid.
+    /// The typed lease, or no lease if the field is empty or invalid.
     [[nodiscard]] LeaseChoice lease() const;
     /// These two say what is wrong with a field, and are empty if nothing is. A lease beside a TTL is wrong.
     [[nodiscard]] QString timeToLiveProblem() const;

@@ -38,7 +38,7 @@ public:
     /// All are borrowed. The outcome is shown in `message`.
     KeyCreation(KeySpace &keys, const StoreFeatures &features, MessageBar &message, QObject *parent);
 
-    /// The key takes over the masks of the form, which are kept under the empty key. Call this only while
+    /// Starts the write. Secrets that are masked in the form stay masked in the new key. Call this only while
     /// isWriting() is false.
     void start(const Request &request, const Consent &consent);
     [[nodiscard]] bool isWriting() const { return m_outcome.isActive(); }

@@ -33,8 +33,8 @@ public:
     /// Registers the actions as those of `window`. `tabs` is borrowed.
     FocusActions(QMainWindow &window, const QTabWidget &tabs, ActionRegistry &registry);
 
-    /// Names the next step in Undo and Redo, and disables the actions that would do nothing. Call this before
-    /// the actions are shown, because no widget tells when it can undo.
+    /// Names the next step in Undo and Redo, and disables Undo, Redo, Cut and Paste if they would do nothing.
+    /// Call this before the actions are shown, because no widget tells when it can undo.
     void updateAvailability();
     /// Gives Undo and Redo their plain texts and usual shortcuts again, for a list of shortcuts.
     void resetUndoAndRedo();

@@ -32,13 +32,15 @@ public:
     /// Whether the viewer has no editing and no undo of its own for this value.
     [[nodiscard]] virtual bool onlyReads() const = 0;
 
-    /// Returns a function for any thread that makes the bytes of the viewer's content as it is now. It also
-    /// keeps the masks of a text, so that they are in place before anybody else sees those bytes.
+    /// Copies the viewer's content, and returns a function that turns the copy into bytes on any thread. For
+    /// a text, that function also records its masks with ValueDocument::keepMasks(), so that other views hide
+    /// the same secrets.
     [[nodiscard]] virtual std::function<TypedEdit()> editReader() const = 0;
 
     /// These concern the steps that were typed in the viewer. The document has those of whole values.
     [[nodiscard]] virtual bool canUndo() const = 0;
     [[nodiscard]] virtual bool canRedo() const = 0;
+    /// The editor needs this before it undoes a whole value. The widget handles the Undo key itself.
     virtual void redo() = 0;
 };
 

@@ -39,7 +39,7 @@ public:
     /// The implementation of chosen().
     [[nodiscard]] Viewer &viewer() const;
     /// Shows the chosen viewer, and fills it if it is stale. With `isCovered`, shows cover() instead, and
-    /// leaves the hex viewer unfilled.
+    /// fills only the rich viewer.
     void showChosen(bool isCovered);
 
     /// Whether the viewer with this id has the document's bytes. Otherwise it is stale.
